@@ -13,6 +13,10 @@ export const CATALOGUE = {
       file: 'bench/report/main.mjs',
       summary: 'the time to write a report and to show its first screen',
     },
+    'page-size': {
+      file: 'bench/report/page-size.mjs',
+      summary: 'the size of the page for 10,000 servers, beside that for 50',
+    },
     'first-answer': {
       file: 'bench/first-answer/main.mjs',
       summary: 'how soon long scenarios print an answer, and what the check of an estimate costs',

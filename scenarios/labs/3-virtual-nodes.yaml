@@ -26,7 +26,7 @@ compare:
   claims:
     - "{1} > 2"
     - "{100} < 1.3"
-  picture: load
+  picture: utilization
   prediction:
     question: With one point for each server, how much does the busiest server get?
     choices: [About the mean, A quarter more than the mean, More than twice the mean]

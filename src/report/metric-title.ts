@@ -21,7 +21,7 @@ const LOAD_MEASURES: Readonly<Record<string, string>> = {
   mean: 'mean requests per node',
   stddev: 'standard deviation of node load',
   cv: 'coefficient of variation of node load',
-  peakToMean: 'load of the busiest node ÷ mean',
+  peakToMean: 'requests of the busiest node ÷ mean',
   jain: 'Jain’s index of node load',
   gini: 'Gini coefficient of node load',
   imbalance: 'load imbalance',

@@ -12,7 +12,7 @@ it.each([
   ['batches.grid.wasted', 'Wasted work'],
   ['batches.grid.response.etl.p90', '90th-percentile response time of “etl”'],
   ['caches.cache.originPeak', 'Peak load on the origin'],
-  ['load.web.peakToMean', 'Load of the busiest node ÷ mean'],
+  ['load.web.peakToMean', 'Requests of the busiest node ÷ mean'],
 ])('the title of %s is "%s"', (name, title) => {
   expect(metricTitle(name, [name, 'latency.eu.read.p99'])).toBe(title);
 });

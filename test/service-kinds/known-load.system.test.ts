@@ -7,7 +7,6 @@ import type { LoadResource } from '../../src/engine/measure/result.ts';
 import { serviceKinds } from '../../src/engine/service-runtime/registry.ts';
 import { loadPlugins } from '../../src/host/plugins/load-plugins.ts';
 import { findingsOf, type LoadFinding } from '../../src/report/findings/findings.ts';
-import { loadClause, loadNumbers } from '../../src/report/findings/load-messages.ts';
 import '../../src/service-kinds/registry.ts';
 import type { RunOptions } from '../../src/simulation/run-scenario.ts';
 import { runText } from '../engine/measure/overview/run-text.ts';
@@ -26,8 +25,7 @@ function measure(text: string, seed = 1, options: RunOptions = {}) {
     run,
     metric,
     finding,
-    clause: finding && loadClause(finding, result),
-    number: loadNumbers(load, result).at(0),
+    shown: result.summary.peakLoad!.s,
   };
 }
 
@@ -150,7 +148,9 @@ describe.each(Object.values(STATIONS).flatMap(Object.entries<Station>))('%s', (t
     const { resource, verdict } = station;
 
     it.each([false, true])('has the use of its load and no queue (behind a pool: %s)', (isBehindPool) => {
-      const { finding } = measure(textOf(station, { use, isBehindPool }), seed);
+      const { finding, shown } = measure(textOf(station, { use, isBehindPool }), seed);
+      expect(shown).toMatchObject({ resource, isThroughout: true });
+      expectWithin(0.03, shown.use[0], use);
       expect(finding).toMatchObject({ resource, verdict });
       expectWithin(0.03, statedUse(finding), use);
       expect(finding.peakWaiting).toBeLessThan(1);
@@ -167,21 +167,27 @@ describe.each(Object.values(STATIONS).flatMap(Object.entries<Station>))('%s', (t
     });
 
     it('has the same use in a run that saves time', () => {
-      const { finding, run } = measure(textOf(station, { use, seconds: 2000, rest: 'fastForward: always' }), seed);
+      const { finding, shown, run } = measure(
+        textOf(station, { use, seconds: 2000, rest: 'fastForward: always' }),
+        seed,
+      );
       expect(run.fastForward?.extrapolatedSeconds).toBeGreaterThan(1000);
-      if (station.needsFullRun) return expect(finding).toBeUndefined();
+      if (station.needsFullRun) return expect([finding, shown]).toEqual([undefined, undefined]);
+      expect(shown).toMatchObject({ resource, isThroughout: true });
+      expectWithin(0.05, shown.use[0], use);
       expect(finding).toMatchObject({ resource, verdict });
       expectWithin(0.05, statedUse(finding), use);
     });
 
     it('has as many requests waiting as have arrived and not been served', () => {
-      const { finding, number } = measure(
+      const { finding, shown } = measure(
         textOf({ ...station, services: station.overloaded ?? station.services }, { use: 1 + use }),
         seed,
       );
       expectWithin(0.1, finding.peakWaiting, (35 * use) / WORK);
       expectWithin(0.01, statedUse(finding), 1);
-      expect(number?.isBad).toBe(true);
+      expect(shown.resource).toBe(resource);
+      expectWithin(0.01, shown.use[0], 1);
     });
   });
 });
@@ -291,12 +297,12 @@ ${users('arrivals: {constant: 3/s}, mix: {write: 100%}, keys: {uniform: 1}, valu
 
 describe('the requests that a server gets', () => {
   it('are the same under round robin, although a slow server serves fewer', () => {
-    const { finding, clause } = measure(`duration: 60s
+    const { finding, shown } = measure(`duration: 60s
 services: {s: {kind: pool, ${POOL}}}
 ${users('arrivals: {constant: 45/s}')}
 faults: [{slow-cpu: s-2, factor: 4, at: 10s, for: 20s}]`);
     expectWithin(0.02, finding.uneven?.requestRatio, 1);
-    expect(clause).toContain('gets no more requests');
+    expectWithin(0.02, shown.requestShare, 1 / 3);
   });
 
   it.each([5000, 50])('include those that wait or are refused (queueLimit: %i)', (queueLimit) => {
@@ -343,10 +349,12 @@ clients:
   });
 
   it('are not needed for an overload, which messages alone can cause', () => {
-    const { number } = measure(`duration: 30s
+    const { finding, shown } = measure(`duration: 30s
 services: {s: {${RAFT}, instances: 3, cpu: {message: 20ms}, options: {maxEntriesPerMessage: 1}}}
 ${users('arrivals: {constant: 100/s}, mix: {write: 100%}')}`);
-    expect(number?.value).toBe('overloaded for 30 s');
+    expect(finding.overloaded?.totalSeconds).toBeCloseTo(30);
+    expect(shown).toMatchObject({ resource: 'thread', leader: 0 });
+    expectWithin(0.01, shown.use[0], 1);
   });
 });
 
@@ -357,13 +365,18 @@ services: {s: {kind: pool, instances: 2, ${CORE}, serviceTime: 40ms, balancer: r
 ${users('arrivals: {constant: 10/s}')}
 faults: [{crash: s-2, ${time}}]`);
 
-  it('is even if one server was down for a while', () => {
-    expect(withCrash('at: 20s, for: 30s').clause).toMatch(/^even, 2\d % CPU \(peak 40 %\)$/);
+  it('is fullest while one server is down', () => {
+    const { finding, shown } = withCrash('at: 20s, for: 30s');
+    expect(finding.verdict).toBe('even');
+    expect(shown).toMatchObject({ servers: 1, names: ['s-1'] });
+    expect(shown.startSeconds).toBeGreaterThanOrEqual(20);
+    expect(shown.endSeconds).toBeLessThan(56);
+    expectWithin(0.08, shown.use[0], 0.4);
   });
 
-  it('is not one server if the other was down throughout', () => {
-    const { clause, number } = withCrash('at: 0s');
-    expect(clause).toMatch(/^1 of 2 servers ready, (39|40) % CPU( \(peak 40 %\))?$/);
-    expect(number?.value).toMatch(/^1 of 2 servers ready/);
+  it('has one bar if the other server was down throughout', () => {
+    const { shown } = withCrash('at: 0s');
+    expect(shown.names).toEqual(['s-1']);
+    expectWithin(0.03, shown.use[0], 0.4);
   });
 });

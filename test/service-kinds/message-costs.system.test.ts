@@ -1,7 +1,5 @@
 /** The CPU time and the bytes of messages limit a service, and its result says so. Expected values are the work of the busiest node. */
 import { describe, expect, it } from 'vitest';
-import { findingsOf } from '../../src/report/findings/findings.ts';
-import { loadClause } from '../../src/report/findings/load-messages.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { assembleResult } from '../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../src/simulation/run-scenario.ts';
@@ -12,8 +10,12 @@ function run(text: string) {
   const result = runScenario(parsed.scenario, 1);
   const context = { version: '', interrupted: false, text: '', overrides: [] };
   const whole = assembleResult(parsed.scenario, [{ result, wallSeconds: 0 }], context);
-  const load = findingsOf(whole).load.map((finding) => loadClause(finding, whole));
-  return { result, service: whole.summary.system!.services.s, causes: whole.summary.causes!, load: load.join() };
+  return {
+    result,
+    service: whole.summary.system!.services.s,
+    causes: whole.summary.causes!,
+    load: whole.summary.peakLoad!.s,
+  };
 }
 
 const expectNear = (value: number | undefined, expected: number): void =>
@@ -83,7 +85,7 @@ clients:
     expect(service.bottleneck).toBe('bandwidth');
     expect(causes.lostRequests.rows[0]).toMatchObject({ service: 's', cause: 'bandwidth saturated' });
     expect(causes.lostRequests.rows[0].share).toBeGreaterThan(0.9);
-    expect(load).toMatch(/% bandwidth use/);
+    expect(load.resource).toBe('bandwidth');
   });
 
   it('keeps the blame although a follower has just been away', () => {

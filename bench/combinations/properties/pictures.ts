@@ -1,10 +1,11 @@
 /** The pictures of a report agree with its numbers, and show nothing before it happens. */
 
 import { toSeconds } from '../../../src/core/time.ts';
-import type { Overview } from '../../../src/engine/measure/result.ts';
+import type { Overview, SecondsSpan } from '../../../src/engine/measure/result.ts';
 import type { Chart, Row } from '../../../src/report/chart.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
+import { serviceLoads } from '../../../src/report/load/service-loads.ts';
 import type { Outcome } from '../simulate.ts';
 import { type Finding, unless } from './finding.ts';
 
@@ -18,6 +19,11 @@ const agree = (what: string, drawn: number, total: number, tolerance = 1e-4): Fi
     'a series adds up to its total',
     () => `${what}: ${drawn} drawn, ${total} counted`,
   );
+
+/** The two counts take a request at different moments. */
+const IN_FLIGHT_MAX = 10;
+/** A short period with few requests may be fuller than the one that is chosen. */
+const FULLEST_MARGIN = 0.05;
 
 /** The integral of a rate that is drawn as steps. */
 function integralOf(rows: readonly Row[], duration: number): number {
@@ -36,6 +42,32 @@ function poolsAgree({ run }: Outcome, chart: Chart | undefined): Finding[] {
       const rows = chart?.rows.filter(({ service, measure }) => service === pool && measure === name) ?? [];
       return agree(`${name} of ${pool}`, integralOf(rows, run.virtualSeconds), total, 1e-3);
     });
+  });
+}
+
+/** The ranked servers are those of the service, and their fullest period has no more requests than the run and no less use than its mean. */
+function loadAgrees({ run, result }: Outcome): Finding[] {
+  return serviceLoads(result).flatMap(({ service, names, use, mean, requests, resource, spread }) => {
+    const nodes = run.load[service] ?? [];
+    const all = sumOf(nodes, (node) => node.requests);
+    const steps = spread?.steps ?? [];
+    const length = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
+    const meanOfRun = sumOf(steps, (step) => step.mean * length(step)) / sumOf(steps, length);
+    const isRanked = use.every((value, i) => value >= 0 && value <= (use[i - 1] ?? 1));
+    const describe = (): string => `${service}, ${resource}: ${use.join(', ')} with ${requests.join(', ')} requests`;
+    return [
+      ...unless(isRanked && mean <= use[0] && new Set(names).size === names.length, 'servers are ranked', describe),
+      ...unless(
+        nodes.length === 0 || sumOf(requests, Number) <= 1.01 * all + IN_FLIGHT_MAX,
+        'a period has no more requests than its run',
+        () => `${describe()}, of ${all}`,
+      ),
+      ...unless(
+        resource === 'requests' || use[0] >= meanOfRun - FULLEST_MARGIN,
+        'the fullest period is at least as full as the mean',
+        () => `${describe()}, and a mean of ${meanOfRun}`,
+      ),
+    ];
   });
 }
 
@@ -71,16 +103,7 @@ export function picturesAgree(outcome: Outcome): Finding[] {
           sumOf(causes, ({ share }) => share),
           1,
         )),
-    ...agree(
-      'requests by node',
-      sumOf(rowsOf('load'), ({ measure, value }) => (measure === 'requests' ? Number(value) : 0)),
-      sumOf(
-        Object.values(run.load)
-          .flat()
-          .slice(0, rowsOf('load').length / 2),
-        (node) => node.requests,
-      ),
-    ),
+    ...loadAgrees(outcome),
   ];
 }
 

@@ -3,6 +3,7 @@
 import type { Result, RunResult } from '../../engine/measure/result.ts';
 import type { Chart, ChartMaker } from '../chart.ts';
 import { serviceSections } from '../kind-report.ts';
+import { loadCharts } from '../load/load-charts.ts';
 import { availabilityChart } from './availability.ts';
 import { declaredCharts } from './declared-charts.ts';
 import { downtimeChart } from './downtime.ts';
@@ -10,7 +11,6 @@ import { failoverChart } from './failover.ts';
 import { incidentsChart } from './incidents.ts';
 import { latencyChart } from './latency.ts';
 import { latencyOverTimeChart } from './latency-over-time.ts';
-import { loadChart } from './load.ts';
 import { loadInIncidentsChart } from './load-in-incidents.ts';
 import { lorenzChart } from './lorenz.ts';
 import { ninesScaleChart } from './overview/nines-scale.ts';
@@ -41,7 +41,7 @@ export function allCharts(result: Result, runs: readonly RunResult[]): Chart[] {
     ...draw(ninesScaleChart),
     ...overviewCharts(result),
     ...positioned.flatMap(({ charts }) => charts),
-    ...draw(loadChart),
+    ...loadCharts(result),
     ...draw(loadInIncidentsChart),
     ...declaredCharts(runs, result.overview),
   ];

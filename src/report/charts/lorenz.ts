@@ -8,10 +8,6 @@ import { firstDrawn, legendColumns, lineStyles } from './layout.ts';
 const MAX_CURVES = 8;
 const EVEN = 'even';
 
-/** The bars of the load by node show more of a small service, and below this Gini coefficient the curve is the diagonal. */
-const NODES_MIN = 20;
-const GINI_MIN = 0.05;
-
 export const lorenzChart: ChartMaker = (result) => {
   const spreading = measurementsOf(result.summary).filter(({ family }) => family.spreads !== undefined);
   const all = spreading.flatMap(({ service: name }) => {
@@ -37,7 +33,7 @@ export const lorenzChart: ChartMaker = (result) => {
   return {
     name: 'lorenz',
     section: 'Load',
-    isFileOnly: services.every(({ load }) => load.nodes.length < NODES_MIN || load.gini < GINI_MIN),
+    isFileOnly: true,
     title: 'Load distribution (Lorenz curve)',
     caption: `The share of the ${what} that went to a given share of the least loaded nodes, averaged over the runs. The grey diagonal is a perfectly even load, and the Gini coefficient is twice the area between it and the curve.${words}${firstDrawn(services.length, all.length, 'services')}`,
     columns: ['service', 'machines', 'load'],

@@ -13,6 +13,13 @@ interface PictureDescription extends Pick<LinePicture, 'name' | 'title' | 'along
 const RATE = { unit: 'per second', unitName: 'requests/s' } as const;
 const RANKED = 'Each run sorts its servers. The first and the last are named if all seeds agree.';
 
+export const PEAK_CAPTION =
+  'The ready servers in the fullest period, sorted in each run. The busiest is named if all seeds agree.';
+
+/** `resources`: those that the panels show. */
+export const peakTitle = (resources: readonly string[]): string =>
+  resources.length === 1 ? `Fullest period: ${resources[0]}` : 'Fullest period';
+
 export const PICTURES: Readonly<Record<PictureKind, PictureDescription>> = {
   goodput: {
     name: 'goodput-over-time',
@@ -63,7 +70,7 @@ export const PICTURES: Readonly<Record<PictureKind, PictureDescription>> = {
     along: 'rank',
     y: { title: 'CPU utilization', unit: 'share' },
     caption: RANKED,
-    explains: /\.utilization$/,
+    explains: /\.utilization$|^load\./,
   },
   queues: {
     name: 'queue-by-server',

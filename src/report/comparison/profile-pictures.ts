@@ -1,5 +1,7 @@
 /** The pictures that the profiles of a comparison give, and the one that explains its main metric. */
 
+import { sameRank } from '../../engine/measure/overview/peak-load/measure-peak-load.ts';
+import type { PeakResource } from '../../engine/measure/result.ts';
 import { PICTURE_KINDS, type PictureKind } from '../../scenario/compare-spec.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import {
@@ -12,9 +14,10 @@ import {
   type VariantProfile,
 } from '../../simulation/compare/profiles/profile.ts';
 import { formatFigure } from '../format.ts';
+import { resourceName, usePercent } from '../load/messages.ts';
 import type { LinePicture, PictureLine, PicturePoint } from '../pictures/picture.ts';
 import type { ChartData } from './chart-data.ts';
-import { PICTURES } from './picture-kinds.ts';
+import { PEAK_CAPTION, PICTURES, peakTitle } from './picture-kinds.ts';
 import { arrange, viewOfShape } from './picture-view.ts';
 
 const PANELS_MAX = 6;
@@ -56,7 +59,7 @@ function shownVariants(comparison: Comparison, data: ChartData): Shown[] {
 }
 
 function pointsOf(
-  { values, servers = 0, ends }: Curve<SeedRange>,
+  { name, values, servers = 0, ends }: Curve<SeedRange>,
   along: LinePicture['along'],
   seconds: number,
 ): PicturePoint[] {
@@ -64,7 +67,9 @@ function pointsOf(
   return values.map((y, i) => {
     if (along === 'time') return { x: shortened(((i + 0.5) * seconds) / values.length), y };
     if (along === 'percentile') return { x: PERCENTILES[i], y };
-    return { x: 1 + Math.round((i * (servers - 1)) / last), y, label: ends?.[[0, last].indexOf(i)] };
+    const end = ends?.[[0, last].indexOf(i)];
+    const label = name === 'peak' && y && end !== undefined ? [end, usePercent(y[0])].filter(Boolean).join(': ') : end;
+    return { x: 1 + sameRank(i, values.length, servers), y, label };
   });
 }
 
@@ -114,6 +119,10 @@ function captionOf({ variants, pooling }: Comparison, shown: readonly Shown[], a
     .join(' ');
 }
 
+/** A service that has one server in every variant has no spread to draw. */
+const hasSeveralServers = ({ of }: Curve<SeedRange>, all: readonly Curve<SeedRange>[]): boolean =>
+  all.some((curve) => curve.of === of && curve.servers !== 1);
+
 /** Undefined if there is nothing but zeros to draw. `hints`: names of metrics and paths, the most important first. */
 function pictureOf(
   comparison: Comparison,
@@ -122,16 +131,27 @@ function pictureOf(
   hints: readonly string[],
 ): LinePicture | undefined {
   const { name, title, along, y, caption, context } = PICTURES[kind];
-  const curves = all.flatMap(({ profile }) => profile.curves.filter((curve) => curve.name === kind));
+  const curvesOf = (wanted: CurveName): Curve<SeedRange>[] =>
+    all.flatMap(({ profile }) => profile.curves.filter((curve) => curve.name === wanted));
+  // An older comparison has only the mean CPU utilization of each server.
+  const drawn = kind === 'utilization' && curvesOf('peak').length > 0 ? 'peak' : kind;
+  const curves = curvesOf(drawn).filter((curve, _, own) => hasSeveralServers(curve, own));
   const subjects = [...new Set(curves.filter(({ values }) => values.some((value) => value?.[2])).map(({ of }) => of))];
   if (subjects.length === 0) return undefined;
   const [subject = subjects[0]] = hints.flatMap((hint) => subjects.filter((of) => `${hint}.`.includes(`.${of}.`)));
+  const resourceOf = ({ curves: own }: VariantProfile): PeakResource | undefined =>
+    own.find((curve) => curve.name === drawn && curve.of === subject)?.shows;
+  const resources = new Set(all.flatMap(({ profile }) => resourceOf(profile) ?? []).map((each) => resourceName(each)));
+  const ownResource = (profile: VariantProfile): string | undefined => {
+    const own = resourceOf(profile);
+    return own && resources.size > 1 ? resourceName(own) : undefined;
+  };
   const shown =
     along === 'rank'
       ? all.map((each, panel) => ({
           ...each,
           panel,
-          panelTitle: [each.series, each.panelTitle].filter(Boolean).join(', '),
+          panelTitle: [each.series, each.panelTitle, ownResource(each.profile)].filter(Boolean).join(', '),
         }))
       : all;
   const titles = [...new Set(shown.map(({ panelTitle }) => panelTitle))];
@@ -155,11 +175,11 @@ function pictureOf(
     title: curves.every(({ of }) => of === subject)
       ? title
       : `${title}: ${subject.replace(/\.call$/, '').replace('.', ', ')}`,
-    caption: `${caption} ${captionOf(comparison, shown, along)}`,
+    caption: `${drawn === 'peak' ? PEAK_CAPTION : caption} ${captionOf(comparison, shown, along)}`,
     along,
-    y,
+    y: drawn === 'peak' ? { ...y, title: peakTitle([...resources]) } : y,
     panels,
-    lines: [...linesOf(kind), ...(context ? contextLines(linesOf(context[0]), context[1], context[2]) : [])],
+    lines: [...linesOf(drawn), ...(context ? contextLines(linesOf(context[0]), context[1], context[2]) : [])],
   };
 }
 
@@ -204,7 +224,10 @@ export function profilePictures(comparison: Comparison, data: ChartData): Profil
   const byKind = new Map(PICTURE_KINDS.map((kind) => [kind, pictureOf(comparison, kind, shown, hints)]));
   // Whatever is measured, autoscalers differ by the servers that they provide.
   const isScaling = paths.some((path) => /\.(autoscaler|scaling)\b/.test(path));
-  const explaining = PICTURE_KINDS.filter((kind) => PICTURES[kind].explains?.test(name));
+  // Equal numbers of requests can load servers unequally, so their use goes before their requests.
+  const explaining = [...new Set(['utilization', ...PICTURE_KINDS] as const)].filter((kind) =>
+    PICTURES[kind].explains?.test(name),
+  );
   const mechanisms = [...(isScaling ? (['servers'] as const) : []), ...explaining].flatMap(
     (kind) => byKind.get(kind) ?? [],
   );

@@ -5,7 +5,8 @@ import { EXPIRY } from '../../engine/measure/harm-log.ts';
 import type { Cause } from '../../engine/measure/incidents/causes.ts';
 import { isSaturation, traitsOfCause } from '../../engine/measure/incidents/causes.ts';
 import type { DisturbanceSpan } from '../../engine/measure/overview/overview-result.ts';
-import type { ServiceBalance } from '../../engine/measure/result.ts';
+import { SATURATED } from '../../engine/measure/overview/peak-load/fullness.ts';
+import type { PeakLoad } from '../../engine/measure/result.ts';
 import type { CauseFinding, SourceFinding } from './findings.ts';
 import { wordsOfMeasure } from './harm-messages.ts';
 import { digits, roughPercent } from './rounding.ts';
@@ -34,9 +35,6 @@ const SHORTAGES: Readonly<Record<string, string | undefined>> = {
   election: 'holds elections without a fault',
   [EXPIRY]: 'is consumed too slowly',
 } satisfies Partial<Record<Cause | typeof EXPIRY, string>>;
-
-/** From this use on, the other servers are saturated too, and only the queues differ. */
-export const SATURATED = 0.9;
 
 /** A share in whole per cent, which is never rounded to none or to all. */
 export function wholePercent(share: number): string {
@@ -85,33 +83,33 @@ function alternatives(sets: readonly (readonly string[])[]): string {
     : `either ${sets.map(together).join(', or ')}`;
 }
 
-/** A service is said to lack capacity only if its `balance` shows that all its servers were saturated together. */
-function shortageOf(service: string, mechanism: string, balance: ServiceBalance | undefined): string {
-  const { server, hot = 1, isThroughout, peakWaiting, use = 0, othersUse = 1 } = balance?.uneven ?? {};
-  const hasRoom = othersUse < SATURATED;
-  // A rate of requests is no share of a capacity.
-  const isSaturating = (value: number): boolean => balance?.resource !== 'requests' && value >= SATURATED;
-  // The balance of a service does not show the use of its bandwidth.
-  const isInBalance = isSaturation(mechanism) && traitsOfCause(mechanism).bottleneck !== 'bandwidth';
-  if (isInBalance && hasRoom && isThroughout && (peakWaiting !== undefined || isSaturating(use)))
-    return `uneven load overloads ${server}${hot > 1 ? ` and ${hot - 1} more` : ''}`;
-  const isFull = balance !== undefined && (balance.overloaded !== undefined || isSaturating(balance.meanUse));
-  if ((mechanism === 'overload' || mechanism === 'slow response') && isFull && !hasRoom)
-    return `${service} has too little capacity`;
-  return `${service} ${SHORTAGES[mechanism]}`;
+/** A service is said to lack capacity only if all its servers were saturated together, and to have uneven load only if some had room. */
+function shortageOf(service: string, mechanism: string, load: PeakLoad | undefined): string {
+  const plain = `${service} ${SHORTAGES[mechanism]}`;
+  // Connections and bandwidth have their own shortages.
+  if (load === undefined || !['CPU', 'thread', 'disk', 'slots'].includes(load.resource)) return plain;
+  const { use, mean, servers, names } = load;
+  const hot = use.filter((each) => each >= SATURATED).length;
+  if (hot === use.length)
+    return mechanism === 'overload' || mechanism === 'slow response' ? `${service} has too little capacity` : plain;
+  const isOfServers = isSaturation(mechanism) && traitsOfCause(mechanism).bottleneck !== 'bandwidth';
+  // A leader does most of the work by design, and another server may be the busiest with another seed.
+  if (!isOfServers || !load.isThroughout || hot === 0 || mean >= SATURATED || load.leader !== undefined) return plain;
+  const isOne = hot === 1 && servers === use.length && load.isAlwaysBusiest;
+  return `uneven load overloads ${isOne ? names[0] : `a part of ${service}`}`;
 }
 
-/** `sets`: the labels of `MeasuredCause.sets`. `balance`: that of the service. */
+/** `sets`: the labels of `MeasuredCause.sets`. `load`: that of the service. */
 export function causeName(
   form: CauseForm,
   sets: readonly (readonly string[])[],
   service: string,
   mechanism: string,
-  balance?: ServiceBalance,
+  load?: PeakLoad,
 ): string {
   const how = mechanismText(service, mechanism);
   if (mechanism === '' && sets.length === 0) return form === 'design' ? 'normal operation' : NO_SOURCE_NAME;
-  if (form === 'design') return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, balance) : how;
+  if (form === 'design') return SHORTAGES[mechanism] && service ? shortageOf(service, mechanism, load) : how;
   if (form === 'during') return sets.length === 0 ? how : `during ${listOf(sets[0], 'and')}`;
   return form === 'either' ? alternatives(sets) : together(sets[0]);
 }

@@ -1,5 +1,5 @@
 /**
- * What a result comes to, as plain data: its worst harm, what caused that, how available the system was, and whether the load was even. The page, the
+ * What a result comes to, as plain data: its worst harm, what caused that, how available the system was, and how the load was spread. The page, the
  * terminal and result.json all present these findings. `messages.ts` has their sentences.
  */
 
@@ -11,6 +11,7 @@ import type {
 } from '../../engine/measure/causes/measured-causes.ts';
 import { measurementsOf } from '../../engine/measure/metric-families.ts';
 import type { BalanceSummary, Result } from '../../engine/measure/result.ts';
+import { serviceLoads } from '../load/service-loads.ts';
 import { type ResultVerdict, verdictOf } from '../verdict.ts';
 import { type AvailabilityFinding, availabilityOf } from './availability-finding.ts';
 import { type HarmFinding, harmFindings } from './harm-findings.ts';
@@ -74,7 +75,7 @@ export interface RunFindings {
   readonly settings: readonly SettingCause[];
   /** The sources that helped, or had no effect. */
   readonly otherSources: readonly SourceFinding[];
-  /** The most notable first. */
+  /** The balance of each service, the fullest first. Reports show `Summary.peakLoad` instead. */
   readonly load: readonly LoadFinding[];
 }
 
@@ -87,18 +88,14 @@ function workOf({ summary, runs }: Result): WorkFinding[] {
   });
 }
 
-/** Overload counts most, and then the size of the difference. */
-function weightOf({ uneven, overloaded, worstImbalance }: BalanceSummary): number {
-  if (uneven !== undefined) return (uneven.peakWaiting === undefined ? 2 : 4) - 1 / worstImbalance;
-  return overloaded === undefined ? 0 : 2.5;
-}
-
 export function findingsOf(result: Result): RunFindings {
   const availability = availabilityOf(result);
-  const load = Object.entries(result.summary.loadBalance ?? {}).map(([service, balance]) => ({
-    service,
-    ...balance,
-  }));
+  const balances = new Map(Object.entries(result.summary.loadBalance ?? {}));
+  const services = new Set([...serviceLoads(result).map(({ service }) => service), ...balances.keys()]);
+  const load = [...services].flatMap((service) => {
+    const balance = balances.get(service);
+    return balance === undefined ? [] : { service, ...balance };
+  });
   const harms = harmFindings(result);
   const { measure, causes } = largestCauses(result, harms, availability);
   return {
@@ -111,6 +108,6 @@ export function findingsOf(result: Result): RunFindings {
     availabilityCauses: largestCauses(result, [], availability).causes,
     settings: (result.causes?.measure === measure && result.causes?.settings) || [],
     otherSources: result.causes?.measure === measure ? otherSources(result, harms) : [],
-    load: load.sort((a, b) => weightOf(b) - weightOf(a)),
+    load,
   };
 }

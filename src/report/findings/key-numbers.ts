@@ -1,4 +1,4 @@
-/** The labelled numbers below the answer: both availabilities, lost data, objectives, recovery and load. The page and the terminal show the same. */
+/** The labelled numbers below the answer: both availabilities, lost data, objectives, recovery and latency. The page and the terminal show the same. */
 
 import { groupBy } from '../../core/group-by.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
@@ -16,7 +16,6 @@ import { listOf, wholePercent } from './cause-messages.ts';
 import type { RunFindings } from './findings.ts';
 import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
 import type { KeyNumber } from './key-number.ts';
-import { loadNumbers } from './load-messages.ts';
 import { NINES_FROM, spanText } from './messages.ts';
 import { digits, roughAvailability, roughNines, roughPercent, roughSeconds } from './rounding.ts';
 
@@ -283,6 +282,22 @@ function latencyNumber({ summary: { latency, percentiles, system } }: Result): M
   };
 }
 
+/** More rows would repeat one finding for each tier of a chain of calls. */
+const SATURATED_SERVICES_MAX = 2;
+
+/** The work that saturated services repeat. */
+function repeatedWorkNumbers({ summary }: Result): KeyNumber[] {
+  const services = Object.entries(summary.system?.services ?? {}).map(([name, { saturatingRetries, duplicateWork }]) =>
+    Object.entries({ Retries: saturatingRetries, Duplicates: duplicateWork?.share }).flatMap(([label, share]) =>
+      share === undefined ? [] : { label, value: `${wholePercent(share)} of the load on ${name}` },
+    ),
+  );
+  return services
+    .filter(({ length }) => length > 0)
+    .slice(0, SATURATED_SERVICES_MAX)
+    .flat();
+}
+
 export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =>
   [
     ...availabilityNumbers(findings, result),
@@ -297,5 +312,5 @@ export const keyNumbers = (findings: RunFindings, result: Result): KeyNumber[] =
     backlogNumber(result),
     // The time to enqueue a message would be taken for that of the objective.
     findings.harms[0]?.objective && findings.harms[0].service ? undefined : latencyNumber(result),
-    ...loadNumbers(findings.load, result),
+    ...repeatedWorkNumbers(result),
   ].filter((number): number is KeyNumber => Boolean(number?.value));

@@ -23,11 +23,11 @@ const effectFields = (service: string, mechanism: string): Pick<CauseFinding, 'e
 export function measuredFindings(
   { sources, causes }: MeasuredCauses,
   whole: number,
-  balances?: Summary['loadBalance'],
+  loads?: Summary['peakLoad'],
 ): CauseFinding[] {
   const labelsOf = (positions: readonly number[]): string[] => positions.map((source) => sources[source].label);
   return causes.map(({ form, sets, share, service, mechanism, during, ...rest }) => ({
-    name: causeName(form, sets.map(labelsOf), service, mechanism, balances?.[service]),
+    name: causeName(form, sets.map(labelsOf), service, mechanism, loads?.[service]),
     form,
     sources: sets.map(labelsOf),
     ...(sets.length > 0 && mechanism !== '' && effectFields(service, mechanism)),
@@ -88,8 +88,7 @@ function causesOf(result: Result, availability: AvailabilityFinding): CauseFindi
   const measured = (1 - (summary.availability.time?.mean ?? 1)) / (1 - availability.mean) || 0;
   const whole = isByTime ? availability.downSeconds * measured : availability.lostRequests;
   if (summary.estimate !== undefined) return byClass(summary.estimate, availability, whole);
-  if (result.causes?.measure === availability.measure)
-    return measuredFindings(result.causes, whole, summary.loadBalance);
+  if (result.causes?.measure === availability.measure) return measuredFindings(result.causes, whole, summary.peakLoad);
   if (summary.causes !== undefined) return byTiming(summary.causes[isByTime ? 'downtime' : 'lostRequests'], whole);
   // The first release has no attribution.
   const plain = isByTime
@@ -100,11 +99,11 @@ function causesOf(result: Result, availability: AvailabilityFinding): CauseFindi
 
 /** Undefined if the result has none, as one of an earlier release. */
 function causesOfHarm(
-  { summary: { estimate, loadBalance }, causes }: Result,
+  { summary: { estimate, peakLoad }, causes }: Result,
   harm: HarmFinding,
 ): CauseFinding[] | undefined {
   const { measure, amount: whole = 0 } = harm;
-  if (causes?.measure === measure) return measuredFindings(causes, whole, loadBalance);
+  if (causes?.measure === measure) return measuredFindings(causes, whole, peakLoad);
   if (estimate?.steady.harmShares?.[measure] === undefined) return undefined;
   const rows = [
     ...estimate.classes.map(({ name, harmShares, perYear, downSeconds }, i) => ({

@@ -14,12 +14,19 @@ import { idleAutoscalerSentence } from './setting-messages.ts';
 
 /** From here on, nines say more than a percentage. */
 export const NINES_FROM = 3;
+const SPAN_UNITS_MIN = 10;
+
 /** A period of a run, rounded so that its ends still differ: `from 3 min to 7 min`, `at 20 s`. */
 export function spanText({ startSeconds, endSeconds }: SecondsSpan): string {
   const length = Math.max(endSeconds - startSeconds, endSeconds / 1000);
   const step = [86_400, 3600, 600, 60, 10, 1, 0.1, 0.01].find((each) => each <= length / 20) ?? 0.001;
   const [from, to] = [startSeconds, endSeconds].map((time) => formatSeconds(Math.round(time / step) * step));
-  return from === to ? `at ${from}` : `from ${from} to ${to}`;
+  // A time has two units, such as days and hours, and so cannot tell the ends of a short span apart.
+  const precision = endSeconds >= 86_400 ? 3600 : endSeconds >= 3600 ? 60 : 0;
+  const exact = endSeconds - startSeconds;
+  const isBlurred = from === to || (exact < SPAN_UNITS_MIN * precision && exact % precision !== 0);
+  if (!isBlurred) return `from ${from} to ${to}`;
+  return exact > 0 ? `at ${from} for ${roughSeconds(exact)}` : `at ${from}`;
 }
 
 const ninesText = (nines: number | null): string =>

@@ -37,7 +37,7 @@ a.button:focus-visible { outline-offset: 3px; }
 .first-screen .tools { order: 2; margin: 0; font-size: 0.78rem; gap: 0 0.8rem; }
 .first-screen .tools button { padding: 0; }
 .first-screen figure:not([data-drawn]) svg { max-width: 100%; height: auto; }
-#chart-overview h3, #chart-nines h3 { position: absolute; clip-path: inset(50%); width: 1px; white-space: nowrap; overflow: hidden; }
+#chart-overview h3, #chart-load h3, #chart-nines h3 { position: absolute; clip-path: inset(50%); width: 1px; white-space: nowrap; overflow: hidden; }
 .opens-time .plot { cursor: pointer; }
 .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr)); gap: 0.8rem 2.5rem; margin-top: 0.7rem; }
 .columns > * { min-width: 0; }
@@ -61,12 +61,13 @@ ${hiddenExamples.join(', ')} { display: none; }
 .measured :is(th, td) { padding-block: 0.2rem; line-height: 1.3; }
 .measured :is(th, td):not(.number) { white-space: normal; }
 .measured td.text:first-child { min-width: 10rem; }
-.servers ol { display: grid; grid-template-columns: auto 1fr auto; gap: 0 0.7rem; align-items: center; }
-.servers li { display: contents; }
-.servers .number { text-align: left; }
+.load { margin-top: 0.7rem; }
+.load table { margin-bottom: 0; }
+.load .measured td:is(.text, .number) { min-width: 0; }
+.load :is(th, td) { overflow-wrap: normal; }
+.load p { font-size: 0.8125rem; margin: 0.2rem 0 0; }
+@media (max-width: 40rem) { .load tr > :is(:nth-child(2), :nth-child(n + 5):not(:last-child)) { display: none; } }
 .bars progress { --bar: ${MEANING_COLOURS.loss}; appearance: none; width: 100%; height: 6px; border: 0; background: var(--wash); }
-.servers progress { height: 10px; }
-.bars progress.load { --bar: ${MEANING_COLOURS.load}; }
 .bars progress::-webkit-progress-bar { background: var(--wash); }
 .bars progress::-webkit-progress-value { background: var(--bar); }
 .bars progress::-moz-progress-bar { background: var(--bar); }

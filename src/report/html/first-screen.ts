@@ -1,4 +1,4 @@
-/** What follows the answer on a report's first screen: the picture over time, the largest causes, and where the load went. */
+/** What follows the answer on a report's first screen: the picture over time, the largest causes, and the load. If nothing failed, the load comes first. */
 
 import type { Result } from '../../engine/measure/result.ts';
 import { typicalChartName } from '../charts/overview/overview-charts.ts';
@@ -11,19 +11,20 @@ import {
   leaderByRequests,
   listedCauses,
 } from '../findings/cause-tables.ts';
-import type { LoadFinding, RunFindings } from '../findings/findings.ts';
-import { reasonOf, unevenServices, useText } from '../findings/load-messages.ts';
-import { spanText } from '../findings/messages.ts';
+import type { RunFindings } from '../findings/findings.ts';
 import { roughSeconds } from '../findings/rounding.ts';
-import { formatCount, holdNumbers } from '../format.ts';
+import { holdNumbers } from '../format.ts';
+import { FIRST_SERVICES } from '../load/load-charts.ts';
+import { loadRows, loadTable } from '../load/load-table.ts';
+import { PAGE } from '../table.ts';
 import { type Html, html, renderTable, trusted } from './html.ts';
 import { playgroundOf } from './sections.ts';
 
 /** A chart with its caption. Undefined if the result has no such chart. */
 export type FigureNamed = (name: string) => Html | undefined;
 
-const bar = (share: number, style = ''): Html =>
-  html`<progress class="${style}" value="${Math.min(1, share).toFixed(3)}" aria-hidden="true"></progress>`;
+const bar = (share: number): Html =>
+  html`<progress value="${Math.min(1, share).toFixed(3)}" aria-hidden="true"></progress>`;
 
 /** `hasExample`: whether a class has a typical incident to show. The first such row is chosen at first. */
 function causeList(
@@ -53,19 +54,17 @@ function causeList(
   return html`<div class="bars causes"><h2>${amountTitle(findings, result)}, by cause <small>${first && 'choose a row to see an example'}</small></h2><ol>${items}</ol>${remark && html`<p class="quiet">${holdNumbers(remark)}</p>`}</div>`;
 }
 
-/** The servers of the least even service in its worst period. */
-function loadBars(finding: LoadFinding): Html | undefined {
-  const { service, resource, uneven } = finding;
-  if (uneven === undefined) return undefined;
-  const { servers, ready, isThroughout } = uneven;
-  const most = resource === 'requests' ? Math.max(...servers.map(({ use }) => use)) : 1;
-  const items = servers.map(({ name, use, waiting, isHot }) => {
-    const queue = waiting >= 10 && `, ${formatCount(Math.round(waiting))} waiting`;
-    return html`<li><span>${name}</span>${bar(use / most, uneven.peakWaiting && (isHot || queue) ? '' : 'load')}<span class="number">${isHot ? html`<b>${useText(resource, use)}</b>` : useText(resource, use)}${queue}</span></li>`;
-  });
-  const reason = reasonOf(uneven, finding);
-  const part = servers.length < ready ? `, the busiest and idlest of ${ready} servers` : '';
-  return html`<div class="bars servers"><h2>Where the load went <small>${resource} of ${service}${resource === 'requests' && ' while ready'}${!isThroughout && ` ${spanText(uneven)}`}${part}</small></h2><ol>${items}</ol>${reason && html`<p class="quiet">${holdNumbers(reason)}</p>`}</div>`;
+function loadBlock(result: Result, figure: FigureNamed): Html | undefined {
+  const shown = loadRows(result, FIRST_SERVICES);
+  if (shown.length === 0) return undefined;
+  const { columns, rows } = loadTable(shown, result, PAGE);
+  const table = renderTable(
+    columns,
+    rows.map((row) => row.map(holdNumbers)),
+  );
+  const hidden = loadRows(result).length - shown.length;
+  const more = hidden > 0 && html`<p class="quiet">The section Load has ${hidden} more.</p>`;
+  return html`<div class="load"><div class="measured">${table}</div>${more}${figure('load')}</div>`;
 }
 
 /** `isBesideIncidents`: whether the page is in the folder that has the playground of the typical incidents. */
@@ -88,6 +87,7 @@ export function renderFirstScreen(
   }
   const causes = causeList(findings, result, ({ incidents }) => examples.has(incidents?.number ?? 0));
   const beside = examples.size > 0 ? html`<div>${[...examples.values()]}</div>` : figure('costliest-incident');
-  const [mostUneven] = unevenServices(findings.load, result);
-  return html`<div class="first-screen">${figure('nines')}${figure('overview')}<div class="columns">${causes}${beside}${mostUneven && loadBars(mostUneven)}</div>${figure('quiet-day')}</div>`;
+  const load = loadBlock(result, figure);
+  const overTime = html`${figure('nines')}${figure('overview')}<div class="columns">${causes}${beside}</div>`;
+  return html`<div class="first-screen">${findings.harms.length === 0 ? [load, overTime] : [overTime, load]}</div>`;
 }

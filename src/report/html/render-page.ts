@@ -7,9 +7,9 @@ import type { Result, RunResult } from '../../engine/measure/result.ts';
 import type { Chart } from '../chart.ts';
 import { findingsOf } from '../findings/findings.ts';
 import { serviceSections } from '../kind-report.ts';
+import { loadSection } from '../load/load-section.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { availabilitySection } from '../sections/availability.ts';
-import { balanceSection } from '../sections/balance.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
 import { classesSection, clientsSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
@@ -59,7 +59,7 @@ const reportSections = (): ReportSection[] => [
   outlookSection,
   sensitivitySection,
   latencySection,
-  balanceSection,
+  loadSection,
   estimatedLoadSection,
   ...serviceSections(),
   ...declaredSections(),

@@ -31,7 +31,7 @@ function horizontalScale({ along, lines }: LinePicture, width: number): PictureS
       type: 'linear',
       domain: [0.4, most + 0.6],
     });
-    return { ...scale, title: 'Servers, from the highest value to the lowest' };
+    return { ...scale, title: 'Servers, busiest first' };
   }
   if (along === 'percentile') {
     const shares = [0.5, 0.9, 0.99, 0.999, 0.9999].filter((share) => share <= most);

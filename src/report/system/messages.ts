@@ -16,7 +16,7 @@ export const SYSTEM_CAPTION =
   'The availability of a service counts only its own failures: it is the lowest of the shares of time in which it was not down, ' +
   'of time in which it caused no downtime, and of requests that it did not lose.';
 
-/** For the full report. The rows on load have the first of these. */
+/** For the full report. */
 export const bottleneckSentences = ({ system }: Summary): string[] =>
   Object.entries(system?.services ?? {}).flatMap(([name, service]) => {
     const { bottleneck, bandwidthUtilization = 0 } = service;

@@ -9,10 +9,13 @@ import { disturbanceLabel, wholePercent } from '../findings/cause-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { valueWithNote } from '../findings/key-number.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
-import { loadClause } from '../findings/load-messages.ts';
 import { formatCount, formatSeconds } from '../format.ts';
+import { FIRST_SERVICES } from '../load/load-charts.ts';
+import { loadRows, loadTable } from '../load/load-table.ts';
+import { busiestName, hasBusiest, hottestRow, loadCaveat, requestShareText, seedOf } from '../load/messages.ts';
 import { lostShareOf } from '../lost-share.ts';
-import { fittedTable, type Paint, plain, type Section, wrap } from './typeset.ts';
+import { TERMINAL } from '../table.ts';
+import { fittedTable, noteLines, type Paint, plain, type Section, tableOrRecords } from './typeset.ts';
 
 const STRIP_WIDTH = 60;
 const GUTTER = 8;
@@ -110,13 +113,34 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   ];
 }
 
-/** A line for each service. */
-export function loadSection({ load }: RunFindings, result: Result, paint: Paint, width: number): Section {
-  if (load.length === 0) return [];
-  const lines = load.flatMap((finding) =>
-    wrap(`${plain(finding.service, 30)}: ${plain(loadClause(finding, result), 400)}`, width - 4).map(
-      (line, i) => (i === 0 ? '  ' : '    ') + line,
-    ),
-  );
-  return [paint('bold', 'Load') + (result.summary.estimate ? `  ${paint('dim', 'without incidents')}` : ''), ...lines];
+/** The table of the load, and the busiest server and the hottest range of its first service. The full form has them for each. */
+export function loadSection(result: Result, paint: Paint, width: number, isBrief: boolean): Section {
+  const rows = loadRows(result, isBrief ? FIRST_SERVICES : undefined);
+  if (rows.length === 0) return [];
+  const loads = rows.flatMap(({ load }) => load ?? []);
+  const described = isBrief ? loads.filter((load, i) => i === 0 || load.hottest !== undefined) : loads;
+  const details = described.flatMap((load) => {
+    const seed = seedOf(load, result);
+    const share = requestShareText(load, result);
+    const busiest = hasBusiest(load) && ['Busiest server', busiestName(load) + (share ? `, with ${share}` : '')];
+    return [busiest, hottestRow(load)].flatMap((row) =>
+      row
+        ? [
+            [
+              loads.length > 1 ? `${row[0]} of ${load.service}` : row[0],
+              row[1] + (seed === undefined ? '' : ` (seed ${seed})`),
+            ],
+          ]
+        : [],
+    );
+  });
+  const column = { title: '', kind: 'text' } as const;
+  const caveat = loadCaveat(result);
+  const hidden = loadRows(result).length - rows.length;
+  return [
+    ...tableOrRecords(loadTable(rows, result, TERMINAL), paint, width),
+    ...(hidden > 0 ? [`  … ${hidden} more`] : []),
+    ...fittedTable({ columns: [column, column], rows: details }, paint, width),
+    ...(caveat === undefined ? [] : noteLines(caveat, paint, width)),
+  ];
 }

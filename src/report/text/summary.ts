@@ -209,6 +209,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     painted('bold', answerLine(findings, result)),
     summary.violations > 0 ? violationSection(result, paint, width, isBrief) : [],
     ...(summary.estimate ? [numbers, ...causes] : [...causes, lossStrip(findings, result, paint, width), numbers]),
+    loadSection(result, paint, width, isBrief),
     painted('yellow', ...answerWarnings(result, notes, isBrief), ...(isBrief && !rough ? probeCaveats(result) : [])),
   ];
   const method = isBrief ? `${methodLine(result)} --full shows more.` : coverageSentence(result);
@@ -223,7 +224,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     return joinSections([
       ...head,
       byRequests ? wrap(plain(byRequests, Infinity), width) : [],
-      [...loadSection(findings, result, paint, width), ...painted('yellow', ...bottleneckSentences(summary))],
+      painted('yellow', ...bottleneckSentences(summary)),
       availabilityTable(result, paint, width),
       pageLines(availabilitySection, result, paint, width),
       losses.length > 0 ? [paint('bold', lossesSection.heading), ...losses] : [],

@@ -3,7 +3,6 @@ import { chartToSvg } from '../../../src/report/chart-formats.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { causeName, wholePercent } from '../../../src/report/findings/cause-messages.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
-import { loadClause } from '../../../src/report/findings/load-messages.ts';
 import { answerLine, causeLine, spanText } from '../../../src/report/findings/messages.ts';
 import { roughSeconds } from '../../../src/report/findings/rounding.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
@@ -33,16 +32,10 @@ describe('the findings of a run', () => {
     );
   });
 
-  it('say where and when the load was uneven', () => {
-    expect(loadClause(findings.load[0], result)).toMatch(
-      /^uneven for .* \(web-2 at (99|100) % CPU, .*\); from \d+ s to .*; up to \d+ requests waiting/,
-    );
-  });
-
   it('stand in the terminal in the order of the page, with the method last', () => {
     const text = renderSummary(result, { color: false, width: 80, isBrief: true });
     expect(text).toMatch(
-      /% available.*noisy neighbour.*\n {2}failed +·+[▁-█].*Failed requests.*\n {2}Load on web +uneven/s,
+      /% available.*noisy neighbour.*\n {2}failed +·+[▁-█].*Failed requests.*\n {2}Load +Servers.*\n {2}web .*CPU +(99|100) %.*Busiest server +web-2/s,
     );
     expect(text).toMatch(/\nOne run of 1 min 40 s, seed 1\. --full shows more\.\n$/);
   });

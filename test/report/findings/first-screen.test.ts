@@ -6,11 +6,11 @@ import { lostShareOf } from '../../../src/report/lost-share.ts';
 import { runText } from '../../engine/measure/overview/run-text.ts';
 
 it('does not take the request rate of an idle store for its utilization', () => {
-  const { run } = runText(`duration: 20s
+  const { result } = runText(`duration: 20s
 topology: {zones: [a, b], links: {cross-zone: {latency: 150ms}}}
 services: {db: {kind: replicated-store, consensus: raft, instances: 1, zones: [a]}}
 clients: {users: {target: db, from: zone b, arrivals: {constant: 2/s}, timeout: 200ms, retry: none}}`);
-  expect(causeName('design', [], 'db', 'slow response', run.loadBalance!.db)).toBe('db responds too slowly');
+  expect(causeName('design', [], 'db', 'slow response', result.summary.peakLoad!.db)).toBe('db responds too slowly');
 });
 
 const pausedServer = (at: string) =>

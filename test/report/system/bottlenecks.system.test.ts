@@ -1,7 +1,7 @@
 /** A result states what it observed about a bottleneck, and gives no advice. A change of what it names reduces the losses. */
 import { describe, expect, it } from 'vitest';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
-import { loadClause, loadNumbers } from '../../../src/report/findings/load-messages.ts';
+import { keyNumbers } from '../../../src/report/findings/key-numbers.ts';
 import { probeSentences } from '../../../src/report/probe-messages.ts';
 import { bottleneckSentences } from '../../../src/report/system/messages.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -17,8 +17,7 @@ function run(text: string) {
   const { summary } = whole;
   const printed = [
     ...bottleneckSentences(summary),
-    ...findingsOf(whole).load.map((finding) => loadClause(finding, whole)),
-    ...loadNumbers(findingsOf(whole).load, whole).map(({ label, value }) => `${label}: ${value}`),
+    ...keyNumbers(findingsOf(whole), whole).map(({ label, value }) => `${label}: ${value}`),
     ...parsed.warnings.map(({ expected }) => expected),
   ].join('\n');
   return { scenario: parsed.scenario, result, summary, printed, lost: summary.causes?.lostRequests.total ?? 0 };

@@ -12,13 +12,15 @@ export const byType = (values: Partial<Record<MarkType, string | number>>): { ex
   expr: `${JSON.stringify(values)}[datum.mark]`,
 });
 
-/** The colour and the opacity of each type of mark that is a filled rectangle. `load` has its level instead. */
+/** The colour and the opacity of each type of mark that is a filled rectangle. `load` and `spread` have their level instead. */
 const FILLS = {
   band: [INK, 0.06],
   timeouts: [INK, 0.07],
   series: [down, 0.75],
   up: [down, 0.28],
   load: [load, 1],
+  spread: [load, 1],
+  busiest: [INK, 1],
   follower: [leader, 0.22],
   leader: [leader, 1],
   lost: [loss, 1],
@@ -39,7 +41,7 @@ export const FILLED = {
   type: 'rect',
   fill: { expr: `${IS_PRINTED} && ${part(0).expr} === '${loss}' ? '${PRINTED_LOSS}' : ${part(0).expr}` },
   fillOpacity: {
-    expr: `datum.mark === 'load' ? 0.1 + 0.9 * datum.level : datum.level === 0 ? 0.35 : ${part(1).expr}`,
+    expr: `datum.mark === 'load' ? 0.1 + 0.9 * datum.level : datum.mark === 'spread' ? datum.level : datum.level === 0 ? 0.35 : ${part(1).expr}`,
   },
 };
 

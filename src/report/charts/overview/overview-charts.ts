@@ -1,4 +1,4 @@
-/** The pictures of a report's first screen: the run or the quiet day on one time axis, and incidents enlarged. */
+/** The pictures of a report over time: the run or the quiet day on one time axis, and incidents enlarged. */
 
 import type { IncidentClassSummary, Result, ServiceRows, TimeView, Violation } from '../../../engine/measure/result.ts';
 import type { Chart } from '../../chart.ts';
@@ -101,7 +101,7 @@ export function overviewCharts(result: Result): Chart[] {
   if (summary.estimate !== undefined) {
     addServices(layout, shownServices(services, result, ROWS.quietDay));
     const title = `Where the load goes in ${endSeconds === 86_400 ? 'a day' : formatSeconds(endSeconds)} without incidents`;
-    const day = chartOf(layout, { name: 'quiet-day', title, caption: '', width: WIDTH.whole });
+    const day = { ...chartOf(layout, { name: 'quiet-day', title, caption: '', width: WIDTH.whole }), section: 'Load' };
     return [...typicalCharts(summary.estimate.classes, result), ...(layout.marks.length > 0 ? [day] : [])];
   }
   const run = runs.find((each) => each.seed === seed);
@@ -115,7 +115,10 @@ export function overviewCharts(result: Result): Chart[] {
   addServices(layout, shownServices(services, result, ROWS.run));
   addBands();
   if (layout.marks.length === 0) return [];
-  const isSkipped = run !== undefined && run.skippedSeconds > 0 && layout.marks.some(({ mark }) => mark === 'load');
+  const isSkipped =
+    run !== undefined &&
+    run.skippedSeconds > 0 &&
+    layout.marks.some(({ mark }) => mark === 'load' || mark === 'spread');
   const whole = chartOf(layout, {
     name: 'overview',
     title: 'Faults, failed requests, latency and servers over time',

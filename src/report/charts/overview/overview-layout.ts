@@ -25,6 +25,8 @@ export type MarkType =
   | 'timeouts'
   | 'series'
   | 'load'
+  | 'spread'
+  | 'busiest'
   | 'overloaded'
   | 'up'
   | 'follower'
@@ -49,7 +51,7 @@ export type OverviewMark = {
   readonly top: number;
   readonly bottom: number;
   /**
-   * - `load`: the value on a scale from 0 to 1.
+   * - `load`: the value on a scale from 0 to 1. `spread`: its opacity.
    * - `disturbance` and its name: 0 if it had no effect.
    * - `degraded`: 1 if it is tinted. `degraded name`: 1 if it may stand beside its span.
    * - `name`: 1 if it shares its line with a zone. `zone`: the characters of that name.

@@ -45,7 +45,8 @@ function shapeLayers(x: object): Layer[] {
   return [
     { types: ['band', 'timeouts'], mark: FILLED, encoding: span },
     { types: ['grid'], mark: { type: 'rule', stroke: INK, opacity: 0.18 }, encoding: middle },
-    { types: ['load', 'up', 'follower', 'series'], mark: FILLED, encoding: pointed },
+    { types: ['spread'], mark: FILLED, encoding: span },
+    { types: ['load', 'busiest', 'up', 'follower', 'series'], mark: FILLED, encoding: pointed },
     {
       types: ['lost', 'leader', 'overloaded', 'starting'],
       mark: { ...FILLED, ...atLeast(1.5) },

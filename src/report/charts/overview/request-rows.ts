@@ -2,8 +2,8 @@
 
 import { formatShare } from '../../../core/units/format-quantity.ts';
 import type { HarmRow, RequestBin, SecondsSpan, TimeView } from '../../../engine/measure/result.ts';
-import { useText } from '../../findings/load-messages.ts';
 import { formatCount } from '../../format.ts';
+import { useText } from '../../load/messages.ts';
 import { lostShareOf, type ShareBin } from '../../lost-share.ts';
 import { HEIGHT, lengthOf, type OverviewLayout, roundUp, runsWithin, short } from './overview-layout.ts';
 

@@ -7,8 +7,10 @@ import type {
   ServiceRows,
   ServiceSeries,
 } from '../../../engine/measure/result.ts';
-import { useText } from '../../findings/load-messages.ts';
 import { formatCount } from '../../format.ts';
+import { resourceName, useText } from '../../load/messages.ts';
+import type { ShownLoad } from '../../load/service-loads.ts';
+import { spreadCells } from '../../load/spread-cells.ts';
 import {
   HEIGHT,
   lengthOf,
@@ -18,7 +20,7 @@ import {
   runsWithin,
   short,
 } from './overview-layout.ts';
-import type { ShownService } from './shown-services.ts';
+import { hasChanged, type ShownService } from './shown-services.ts';
 
 /** In pixels: a row, all rows together, and the space before an open service or a region. */
 const ROW = { most: 15, least: 11, all: 260, gap: 3 };
@@ -211,16 +213,42 @@ function addSeries(layout: OverviewLayout, service: string, { title, unit, value
   layout.height -= ROW.gap;
 }
 
-function addOpenService(layout: OverviewLayout, service: ShownService, height: number): void {
-  const { name, rows, hasRoles, resource, series } = service;
+/** The second panel of the picture of the load, on the time axis of the view. */
+function addSpread(layout: OverviewLayout, load: ShownLoad): void {
+  const { service, spread = { steps: [], levelSize: 0 }, resource } = load;
+  const { steps } = spread;
+  layout.addLine(service, `${resourceName(load)} of all servers; line: the busiest`);
+  const most = resource === 'requests' ? roundUp(Math.max(...steps.map(({ busiest }) => busiest))) : 1;
+  const format = (use: number): string => `${Number((100 * use).toPrecision(2))} %`;
+  const yOf = layout.addStrip('', HEIGHT.strip, most, format, 'zone');
+  for (const { from, to, shade, ...span } of spreadCells(spread))
+    layout.add('spread', yOf(to), yOf(from), { service, ...layout.times(span), value: short(from), level: shade });
+  for (const { busiest, ...span } of steps) {
+    const fields = { service, row: 'busiest server', ...layout.times(span), value: busiest, text: format(busiest) };
+    layout.add('busiest', yOf(busiest) - 0.7, yOf(busiest) + 0.7, fields);
+  }
+  layout.height -= ROW.gap;
+}
+
+/** With its spread drawn, a large service keeps only the rows in which something happens, without their load. */
+function withoutLoad(service: ShownService): ShownService {
+  const rows = service.rows.filter((row) => hasChanged(row) || row.waiting !== undefined);
+  return { ...service, rows, resource: undefined };
+}
+
+function addOpenService(layout: OverviewLayout, whole: ShownService, height: number): void {
+  const service = whole.load ? withoutLoad(whole) : whole;
+  const { name, rows, hasRoles, resource, series, load } = service;
   const shown = hasRoles ? 'role' : resource === 'slots' ? 'slots in use' : (resource ?? 'state');
-  layout.addLine(
-    name,
-    `${shown} ${rows.some(({ servers }) => servers > 1) ? 'by group of servers' : 'of each server'}`,
-  );
+  if (load) addSpread(layout, load);
+  else
+    layout.addLine(
+      name,
+      `${shown} ${rows.some(({ servers }) => servers > 1) ? 'by group of servers' : 'of each server'}`,
+    );
   layout.height -= 1;
-  const places = rows.map((row) => placeOf(row, rows));
-  const hasPlaces = new Set(places).size > 1;
+  const places = rows.map((row) => placeOf(row, whole.rows));
+  const hasPlaces = new Set(whole.rows.map((row) => placeOf(row, whole.rows))).size > 1;
   for (const [i, row] of rows.entries()) {
     if (i > 0 && row.region !== rows[i - 1].region) layout.height += ROW.gap;
     const bounds = [layout.height, layout.height + height - 1] as const;

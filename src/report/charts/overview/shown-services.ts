@@ -1,9 +1,10 @@
 /** Which services of a time view get a row for each server, which get one row, and which a line of text. */
 
+import { SATURATED } from '../../../engine/measure/overview/peak-load/fullness.ts';
 import type { Result, ServerRow, ServiceRows } from '../../../engine/measure/result.ts';
-import { findingsOf } from '../../findings/findings.ts';
-import { isNotable, useText } from '../../findings/load-messages.ts';
 import { formatCount } from '../../format.ts';
+import { useText } from '../../load/messages.ts';
+import { type ShownLoad, serviceLoads } from '../../load/service-loads.ts';
 
 /** A service as it is drawn. */
 export interface ShownService extends ServiceRows {
@@ -11,6 +12,8 @@ export interface ShownService extends ServiceRows {
   readonly isOpen: boolean;
   /** Nothing happens in it, so this text stands for its rows. */
   readonly summary?: string;
+  /** For a service with too many servers for a row each: their spread stands for the load of its rows. */
+  readonly load?: ShownLoad;
 }
 
 /** A load is flat if the means of all rows in ten parts of the view are within this much of the resource, or of the highest rate. */
@@ -69,21 +72,20 @@ const isUniform = (service: ServiceRows): boolean =>
   service.all.waiting === undefined &&
   hasFlatLoad(service);
 
-const unevenServices = (result: Result): string[] =>
-  findingsOf(result)
-    .load.filter(isNotable)
-    .map(({ service }) => service);
+/** The fullest first. */
+const saturatedServices = (result: Result): string[] =>
+  serviceLoads(result).flatMap(({ service, fullest }) => (fullest.use >= SATURATED ? service : []));
 
-/** The services that lose most or have uneven load come first, and then those whose servers were degraded or failed. */
+/** The services that lose most or are saturated come first, and then those whose servers were degraded or failed. */
 export function byNotability(services: readonly ServiceRows[], result: Result): ServiceRows[] {
   const { system, estimate } = result.summary;
-  const uneven = unevenServices(result);
+  const saturated = saturatedServices(result);
   const weightOf = ({ name, all, series, hasRoles }: ServiceRows): number => {
     const { downtimeShare = 0, lostShare = 0 } = (estimate === undefined && system?.services[name]) || {};
     const hasFailed = all.degraded !== undefined || all.states.some(({ state }) => state.endsWith('down'));
-    const isUneven = uneven.includes(name) ? 0.5 / (1 + uneven.indexOf(name)) : 0;
+    const ofSaturation = saturated.includes(name) ? 0.5 / (1 + saturated.indexOf(name)) : 0;
     const use = hasRoles ? 0 : Math.min(1, Math.max(0, ...numbers(all.use)));
-    return downtimeShare + lostShare + isUneven + (series ? 0.02 : 0) + (hasFailed ? 0.01 : 0) + use / 1000;
+    return downtimeShare + lostShare + ofSaturation + (series ? 0.02 : 0) + (hasFailed ? 0.01 : 0) + use / 1000;
   };
   return services.toSorted((a, b) => weightOf(b) - weightOf(a));
 }
@@ -95,18 +97,28 @@ export function byNotability(services: readonly ServiceRows[], result: Result): 
 export function shownServices(services: readonly ServiceRows[], result: Result, rowsMax: number): ShownService[] {
   const used = services.filter(({ all }) => all.states.length > 0);
   const ranked = byNotability(used, result);
-  const uneven = unevenServices(result);
-  const summaries = new Map(used.map((each) => [each, uneven.includes(each.name) ? undefined : summaryOf(each)]));
+  const saturated = saturatedServices(result);
+  const loads = new Map(serviceLoads(result).map((load) => [load.service, load]));
+  const spreadOf = ({ name, rows, resource }: ServiceRows): ShownLoad | undefined =>
+    resource !== undefined && rows.some(({ servers }) => servers > 1) && loads.get(name)?.spread
+      ? loads.get(name)
+      : undefined;
+  const summaries = new Map(used.map((each) => [each, summaryOf(each)]));
   if (![...summaries.values()].includes(undefined)) summaries.delete(ranked[0]);
   const open = new Set<ServiceRows>();
   let rows = used.length;
   for (const service of ranked) {
     if (summaries.get(service) !== undefined || (service.all.servers <= 1 && service.series === undefined)) continue;
-    if (isUniform(service) && !uneven.includes(service.name)) continue;
+    if (isUniform(service) && !saturated.includes(service.name) && spreadOf(service) === undefined) continue;
     const more = service.rows.length + (service.series ? 3 : 0);
     if (open.size > 0 && rows + more > rowsMax) continue;
     open.add(service);
     rows += more;
   }
-  return used.map((service) => ({ ...service, isOpen: open.has(service), summary: summaries.get(service) }));
+  return used.map((service) => ({
+    ...service,
+    isOpen: open.has(service),
+    summary: summaries.get(service),
+    load: spreadOf(service),
+  }));
 }

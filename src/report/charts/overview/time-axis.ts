@@ -13,8 +13,7 @@ const LONG_STEPS = [
 ];
 const YEAR = 365 * DAY;
 
-/** The axis shows the time since `origin`. */
-export function timeAxisOf({ startSeconds, endSeconds }: SecondsSpan, origin: number, ticksMax: number) {
+function ticksOf({ startSeconds, endSeconds }: SecondsSpan, origin: number, ticksMax: number) {
   const least = (endSeconds - startSeconds) / ticksMax;
   const step = [...STEPS, ...LONG_STEPS].find((each) => each >= least) ?? YEAR * Math.ceil(least / YEAR);
   const units = [
@@ -26,10 +25,22 @@ export function timeAxisOf({ startSeconds, endSeconds }: SecondsSpan, origin: nu
   const [size, unit] = units.find(([seconds]) => step >= seconds) ?? [1, 's'];
   const first = Math.ceil((startSeconds - origin) / step);
   const count = Math.floor((endSeconds - origin) / step + 1e-9) - first + 1;
+  return { size, unit, values: Array.from({ length: count }, (_, i) => origin + (first + i) * step) };
+}
+
+/** For a picture that places its own labels. */
+export function timeTicks(view: SecondsSpan, ticksMax: number): [seconds: number, text: string][] {
+  const { size, unit, values } = ticksOf(view, 0, ticksMax);
+  return values.map((seconds) => [seconds, `${Number((seconds / size).toPrecision(6))} ${unit}`]);
+}
+
+/** The axis shows the time since `origin`. */
+export function timeAxisOf(view: SecondsSpan, origin: number, ticksMax: number) {
+  const { size, unit, values } = ticksOf(view, origin, ticksMax);
   const inUnit = (time: string): string => `format((${time} - ${origin}) / ${size}, '.6~r')`;
   return {
     axis: {
-      values: Array.from({ length: count }, (_, i) => origin + (first + i) * step),
+      values,
       labelExpr: `format(round((datum.value - ${origin}) * 1000) / 1000 / ${size}, '~f') + ' ${unit}'`,
       grid: false,
       domain: false,

@@ -2,7 +2,7 @@
 
 import type { RunResult } from '../../../engine/measure/result.ts';
 import type { ChartMaker } from '../../../report/chart.ts';
-import { type HeatLane, heatMap, isInOverview } from '../../../report/charts/heat-map.ts';
+import { type HeatLane, heatMap } from '../../../report/charts/heat-map.ts';
 import { chosenRun } from '../../../report/charts/layout.ts';
 import { serviceChart, TIME_DASHES } from '../../../report/charts/service-lines.ts';
 import { INK } from '../../../report/theme.ts';
@@ -81,15 +81,10 @@ export const poolServersChart = serviceChart(
 
 const heatChart =
   (series: keyof PoolHeat, options: Parameters<typeof heatMap>[2]): ChartMaker =>
-  (result, runs) => {
+  (_, runs) => {
     const run = chosenRun(runs);
     const chart = run && heatMap(run, lanesOf(run, series), options);
-    if (chart === undefined) return undefined;
-    const isFileOnly =
-      series === 'busy'
-        ? isInOverview(result.overview, Object.keys(run?.pools ?? {}))
-        : chart.rows.every(({ value }) => Number(value) < 1);
-    return { ...chart, section: 'Load', isFileOnly };
+    return chart && { ...chart, section: 'Load', isFileOnly: true };
   };
 
 export const poolBusyChart = heatChart('busy', {
