@@ -82,17 +82,23 @@ const PICTURES = {
   ],
 };
 
-/** Pages whose picture is the main chart in the report of their first scenario. */
-const CHART_PAGES = ['faults', 'load-balancing', 'autoscaling'];
+/** Pictures of a chart in the report of a page's first scenario: the page, and the chart. */
+const CHARTS = {
+  faults: ['faults', 'overview'],
+  'load-balancing': ['load-balancing', 'overview'],
+  autoscaling: ['autoscaling', 'overview'],
+  load: ['report', 'load'],
+};
 
-async function takeChart(browser, name, path) {
+async function takeChart(browser, [name, chart], path) {
   const text = readFileSync(join(ROOT, `docs/${name}.md`), 'utf8');
   const [, scenario] = /^# (\S+)\.yaml$/m.exec(text);
   const cwd = readersFolder(text);
   outputOf(`run ${scenario}.yaml --jobs 1`, cwd);
   const page = await browser.newPage({ viewport: { width: 1080, height: 800 } });
   await page.goto(pathToFileURL(join(cwd, `reports/${scenario}/index.html`)).href);
-  await page.locator('#chart-overview svg.marks').screenshot({ path });
+  await page.locator(`#chart-${chart}`).scrollIntoViewIfNeeded();
+  await page.locator(`#chart-${chart} svg.marks`).screenshot({ path });
   rmSync(cwd, { recursive: true });
 }
 
@@ -108,13 +114,14 @@ async function takePictures(isWanted = () => true) {
   const { chromium } = await import('playwright-core');
   const browser = await chromium.launch({ executablePath: onPath('chromium') || onPath('chromium-headless-shell') });
   try {
-    for (const name of CHART_PAGES.filter(isWanted)) await takeChart(browser, name, join(folder, `${name}.png`));
+    for (const name of Object.keys(CHARTS).filter(isWanted))
+      await takeChart(browser, CHARTS[name], join(folder, `${name}.png`));
     for (const [name, [command, file, keys = []]] of Object.entries(PICTURES)) {
       if (!isWanted(name)) continue;
       const cwd = readersFolder('');
       run(command, cwd);
       const page = await browser.newPage({
-        viewport: { width: 1080, height: { run: 710, compare: 800, lab: 860, counterexample: 720 }[name] ?? 640 },
+        viewport: { width: 1080, height: { run: 760, compare: 800, lab: 860, counterexample: 720 }[name] ?? 640 },
       });
       await page.goto(pathToFileURL(join(cwd, file)).href);
       if (keys.length > 0) await page.waitForTimeout(5000);
