@@ -13,6 +13,9 @@ interface PictureDescription extends Pick<LinePicture, 'name' | 'title' | 'along
 const RATE = { unit: 'per second', unitName: 'requests/s' } as const;
 const RANKED = 'Each run sorts its servers. The first and the last are named if all seeds agree.';
 
+/** For servers that are nearly idle. */
+export const SHARES_TITLE = 'Share of each server';
+
 export const PEAK_CAPTION =
   'The ready servers in the fullest period, sorted in each run. The busiest is named if all seeds agree.';
 

@@ -17,7 +17,7 @@ import { formatFigure } from '../format.ts';
 import { resourceName, usePercent } from '../load/messages.ts';
 import type { LinePicture, PictureLine, PicturePoint } from '../pictures/picture.ts';
 import type { ChartData } from './chart-data.ts';
-import { PEAK_CAPTION, PICTURES, peakTitle } from './picture-kinds.ts';
+import { PEAK_CAPTION, PICTURES, peakTitle, SHARES_TITLE } from './picture-kinds.ts';
 import { arrange, viewOfShape } from './picture-view.ts';
 
 const PANELS_MAX = 6;
@@ -68,7 +68,7 @@ function pointsOf(
     if (along === 'time') return { x: shortened(((i + 0.5) * seconds) / values.length), y };
     if (along === 'percentile') return { x: PERCENTILES[i], y };
     const end = ends?.[[0, last].indexOf(i)];
-    const label = name === 'peak' && y && end !== undefined ? [end, usePercent(y[0])].filter(Boolean).join(': ') : end;
+    const label = name === 'peak' && y && i === 0 ? [end, usePercent(y[0])].filter(Boolean).join(': ') : end;
     return { x: 1 + sameRank(i, values.length, servers), y, label };
   });
 }
@@ -130,7 +130,7 @@ function pictureOf(
   all: readonly Shown[],
   hints: readonly string[],
 ): LinePicture | undefined {
-  const { name, title, along, y, caption, context } = PICTURES[kind];
+  const { name, along, y, caption, context } = PICTURES[kind];
   const curvesOf = (wanted: CurveName): Curve<SeedRange>[] =>
     all.flatMap(({ profile }) => profile.curves.filter((curve) => curve.name === wanted));
   // An older comparison has only the mean CPU utilization of each server.
@@ -146,6 +146,8 @@ function pictureOf(
     const own = resourceOf(profile);
     return own && resources.size > 1 ? resourceName(own) : undefined;
   };
+  const showsShares = all.some(({ profile }) => resourceOf(profile)?.resource === 'requests');
+  const title = showsShares ? SHARES_TITLE : PICTURES[kind].title;
   const shown =
     along === 'rank'
       ? all.map((each, panel) => ({

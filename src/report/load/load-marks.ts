@@ -137,7 +137,13 @@ class ServicePicture {
       if (areSeparate)
         this.add('value', 0, { ...label, x: middle, room: i === 0 || i === count - 1 ? 1 : width, x2: width });
       else if (i === 0) this.add('first value', 0, { ...label, x: 0 });
-      else if (i === count - 1) this.add('last value', 0, { ...label, x: 1, y: above(high[Math.floor(0.85 * i)]) });
+      else if (i === count - 1)
+        this.add('last value', 0, {
+          ...label,
+          x: 1,
+          y: above(high[Math.floor(0.85 * i)]),
+          text: `least ${label.text}`,
+        });
     }
     const y = this.yOf(0) + BELOW.first;
     if (servers === 1) return;

@@ -27,7 +27,7 @@ export interface LoadMark {
 }
 
 /** In pixels: the height of a plot, and the room below it. */
-export const PLOT = { height: 84, below: 40 };
+export const PLOT = { height: 84, below: 48 };
 const WIDTH = 940;
 /** In pixels: the room for the ticks left of a panel, and how far the second panel moves down in a narrow chart. */
 const GUTTER = 36;

@@ -1,6 +1,7 @@
 /** The table and the picture of the load. */
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../../src/engine/measure/result.ts';
+import { resultDamage } from '../../../src/host/campaigns/stored/stored-shape.ts';
 import { chartToSvg } from '../../../src/report/chart-formats.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
@@ -63,6 +64,13 @@ faults: [{kill: web-1, at: 20s, for: 20s}]`);
   it('never leaves out a service that lost requests', () => {
     expect(briefOf(lossy)).toMatch(/\n {2}quiet +2 .* share of requests .*\n {2}bank +not measured\n {2}… 1 more\n/);
   });
+});
+
+it('refuses a stored load that lacks a rank', () => {
+  const stored = JSON.parse(JSON.stringify(slow));
+  expect(resultDamage(stored)).toBeUndefined();
+  stored.summary.peakLoad.web.high.pop();
+  expect(resultDamage(stored)).toBe('summary.peakLoad.web.high has 3 entries instead of 4');
 });
 
 describe('the picture', () => {

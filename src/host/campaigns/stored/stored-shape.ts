@@ -1,7 +1,7 @@
 /** Checks the parts of a stored result or comparison that all released versions have, and names the first one that is wrong. */
 
 import { metricsOf } from '../../../engine/measure/metrics.ts';
-import type { Result } from '../../../engine/measure/result.ts';
+import type { PeakLoad, Result } from '../../../engine/measure/result.ts';
 import type { WrittenClaim } from '../../../scenario/compare-spec.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 
@@ -83,6 +83,36 @@ const INTERVAL = record({
   openTail: optional(record({ low: number, reason: oneOf('few-runs', 'rare-fault') })),
 });
 
+const SPAN = { startSeconds: number, endSeconds: number };
+const RESOURCE = { resource: text, to: optional(text), of: optional(text) };
+const SPREAD = record({
+  levelSize: number,
+  steps: list(record({ ...SPAN, ready: number, busiest: number, mean: number, levels: list(number) })),
+});
+/** Its lists have one entry for each rank. */
+const PEAK_LOAD: Check = (value, path) => {
+  const damage = record({ use: list(number, 'some') })(value, path);
+  if (damage !== undefined) return damage;
+  const { length } = (value as PeakLoad).use;
+  const byRank = list(number, length);
+  return record({
+    ...SPAN,
+    ...RESOURCE,
+    servers: number,
+    mean: number,
+    busiestOfSeed: number,
+    names: list(text, length),
+    low: byRank,
+    high: byRank,
+    cpu: byRank,
+    requests: byRank,
+    waiting: byRank,
+    fullest: record({ ...RESOURCE, use: number }),
+    hottest: optional(record({ kind: text, name: text, share: number })),
+    spread: optional(SPREAD),
+  })(value, path);
+};
+
 const RESULT = record({
   schema: oneOf(1),
   scenario: record({ ...SCENARIO, durationSeconds: number, runs: number }),
@@ -97,6 +127,7 @@ const RESULT = record({
     latency: object,
     percentiles: optional(byName(INTERVAL)),
     load: object,
+    peakLoad: optional(byName(PEAK_LOAD)),
     errors: object,
     windowedUserUptime: list(object),
     downtime: list(record({ cause: text, seconds: number })),
