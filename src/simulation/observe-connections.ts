@@ -6,11 +6,11 @@
 import { groupBy } from '../core/group-by.ts';
 import type { NodeId } from '../engine/kernel/observation.ts';
 import type { ObservedConnections } from '../engine/measure/overview/observed-servers.ts';
-import type { ConnectionUse } from '../engine/service-runtime/calls/policy/limit-use.ts';
+import type { ConnectionMeter } from '../engine/service-runtime/calls/policy/limit-use.ts';
 import { allCallsOf, nodesOf } from '../engine/service-runtime/registry.ts';
 import type { Simulation } from './build-simulation.ts';
 
-const heldTimeOf = (limits: readonly ConnectionUse[] = []): number =>
+const heldTimeOf = (limits: readonly ConnectionMeter[] = []): number =>
   limits.reduce((sum, limit) => sum + limit.total() / limit.max, 0);
 
 /** `nodes`: those of the service. */

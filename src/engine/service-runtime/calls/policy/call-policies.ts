@@ -20,7 +20,7 @@ import type { InstallContext } from '../../service-kind.ts';
 import { type BreakerState, breaking, createBreakerState } from './breaking.ts';
 import { ConnectionPool, type ServiceConnections } from './connection-pool.ts';
 import { hedging } from './hedging.ts';
-import { ConnectionUse, LimitUse } from './limit-use.ts';
+import { ConnectionMeter, LimitUse } from './limit-use.ts';
 import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
 import { CONDITION_OF_SYMPTOM, retrying } from './retrying.ts';
 import { TimerProcess } from './timer-process.ts';
@@ -118,8 +118,8 @@ export class CallPolicies {
       const all = getOrCreate(this.connections, target.name, () => ({ max: maxConnections ?? Infinity, open: 0 }));
       const use = useOf();
       const poolKey = `${serverOf(caller)} ${keyOf(connections)}`;
-      const heldUnder = (key: string, max = Infinity, owner?: ConnectionUse['caller']): ConnectionUse[] =>
-        max < Infinity ? [getOrCreate(use.connections, key, () => new ConnectionUse(kernel, max, owner))] : [];
+      const heldUnder = (key: string, max = Infinity, owner?: ConnectionMeter['caller']): ConnectionMeter[] =>
+        max < Infinity ? [getOrCreate(use.connections, key, () => new ConnectionMeter(kernel, max, owner))] : [];
       const held = [
         ...heldUnder('all', maxConnections),
         ...heldUnder(poolKey, connections?.max, { service: caller.service, node, pool: keyOf(connections) }),

@@ -6,7 +6,7 @@
 import type { ConnectionPoolSpec } from '../../../../algorithms/retry/call-policy.ts';
 import type { CallFailure } from '../../../kernel/observations/call-failure.ts';
 import type { EgressCall, EgressDone } from '../../egress.ts';
-import type { ConnectionUse } from './limit-use.ts';
+import type { ConnectionMeter } from './limit-use.ts';
 import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
 
 /** The connections of all callers to one service. */
@@ -19,14 +19,14 @@ export interface ServiceConnections {
 export class ConnectionPool {
   private readonly spec: ConnectionPoolSpec | undefined;
   private readonly service: ServiceConnections;
-  private held: readonly ConnectionUse[];
+  private held: readonly ConnectionMeter[];
   private open = 0;
   /** The calls that hold a connection, and the functions that start those which wait for one. Oldest first. */
   private readonly holders = new Set<{ inspect?: InspectCall }>();
   private readonly waiting = new Set<() => void>();
 
   /** Without `spec`, each call opens a connection and closes it at its end. */
-  constructor(spec: ConnectionPoolSpec | undefined, service: ServiceConnections, held: readonly ConnectionUse[]) {
+  constructor(spec: ConnectionPoolSpec | undefined, service: ServiceConnections, held: readonly ConnectionMeter[]) {
     this.held = held;
     this.spec = spec;
     this.service = service;

@@ -19,7 +19,7 @@ export interface CallLimit {
 }
 
 /** The connections that calls hold under one limit: that of a caller's connection pool, or that of the service. */
-export class ConnectionUse {
+export class ConnectionMeter {
   readonly max: number;
   /** Undefined: all callers share the limit. */
   readonly caller: { readonly service: string; readonly node: NodeId; readonly pool: string } | undefined;
@@ -28,7 +28,7 @@ export class ConnectionUse {
   /** The integral of `count`, less the machine times at which the held connections were taken. */
   private integral = 0;
 
-  constructor(clock: ConnectionUse['clock'], max: number, caller?: ConnectionUse['caller']) {
+  constructor(clock: ConnectionMeter['clock'], max: number, caller?: ConnectionMeter['caller']) {
     this.clock = clock;
     this.max = max;
     this.caller = caller;
@@ -53,7 +53,7 @@ export class LimitUse {
   /** The calls that have met the service's rate limit so far. */
   calls = 0;
   readonly limits = new Map<string, CallLimit>();
-  readonly connections = new Map<string, ConnectionUse>();
+  readonly connections = new Map<string, ConnectionMeter>();
   /** `CallLimit.held` at the last `reset`. */
   private readonly heldBefore = new Map<CallLimit, Micros>();
   private hasAnswered = false;
