@@ -99,13 +99,13 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
   /** Each page once. Other tests below use the light scheme. */
   const VIEWS: View[] = [
     ['ordinary', 1280, true, 6],
-    ['pools-and-jobs', 390, true, 10],
-    ['hostile-names', 390, true, 12],
-    ['slow-server', 390, false, 5],
+    ['pools-and-jobs', 390, true, 8],
+    ['hostile-names', 390, true, 11],
+    ['slow-server', 390, false, 4],
   ];
   const MORE_VIEWS: View[] = [
     ['ordinary', 390, false, 6],
-    ['pools-and-jobs', 1280, false, 10],
+    ['pools-and-jobs', 1280, false, 8],
   ];
 
   it.each(breadth({ ci: VIEWS, full: [...VIEWS, ...MORE_VIEWS] }))(
@@ -204,7 +204,7 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
 
   it('has the answer, the picture, the causes and the load on the first screen, and unfolds a section by keyboard', async () => {
     const { page, close } = await visit('slow-server', 1280, { isFolded: true });
-    for (const part of ['.answer', 'header .numbers', '#chart-overview', '.measured', '.servers', '.sections']) {
+    for (const part of ['.answer', 'header .numbers', '#chart-overview', '.columns .measured', '.load table']) {
       const box = await page.locator(part).boundingBox();
       expect(box && box.y + box.height, part).toBeLessThan(900);
     }

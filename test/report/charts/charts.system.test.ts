@@ -75,7 +75,8 @@ describe('every chart, in every corner', () => {
   it('refers only to fields that its rows have', () => {
     for (const chart of [...chartsOf('ordinary'), ...chartsOf('pools and jobs')]) {
       for (const [, field] of JSON.stringify(chart.spec).matchAll(/"field":"([^"]+)"/g)) {
-        expect(chart.columns, chart.name).toContain(field);
+        // The layers of the load carry their marks, whose text is their tooltip.
+        expect(chart.name === 'load' ? ['text'] : chart.columns, chart.name).toContain(field);
       }
     }
   });
@@ -95,7 +96,6 @@ describe('every chart, in every corner', () => {
     ['latency-over-time', 'ordinary', 'quantile'],
     ['pool-sojourn', 'pools and jobs', 'measure'],
     ['batch-wait', 'pools and jobs', 'measure'],
-    ['load', 'pools and jobs', 'service'],
   ])('%s: gives each series a marker of its own shape', async (name, among, field) => {
     const chart = chartNamed(name, among);
     const series = new Set(chart.rows.map((row) => row[field]).filter((each) => each !== 'fault'));

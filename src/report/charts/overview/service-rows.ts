@@ -217,10 +217,10 @@ function addSeries(layout: OverviewLayout, service: string, { title, unit, value
 function addSpread(layout: OverviewLayout, load: ShownLoad): void {
   const { service, spread = { steps: [], levelSize: 0 }, resource } = load;
   const { steps } = spread;
-  layout.addLine(service, `${resourceName(load)} of all servers; line: the busiest`);
+  layout.addLine(service, `${resourceName(load)}; the line is the busiest`);
   const most = resource === 'requests' ? roundUp(Math.max(...steps.map(({ busiest }) => busiest))) : 1;
   const format = (use: number): string => `${Number((100 * use).toPrecision(2))} %`;
-  const yOf = layout.addStrip('', HEIGHT.strip, most, format, 'zone');
+  const yOf = layout.addStrip('all servers', HEIGHT.strip, most, format, 'zone');
   for (const { from, to, shade, ...span } of spreadCells(spread))
     layout.add('spread', yOf(to), yOf(from), { service, ...layout.times(span), value: short(from), level: shade });
   for (const { busiest, ...span } of steps) {
