@@ -4,6 +4,8 @@ import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { keyNumbers } from '../../../src/report/findings/key-numbers.ts';
 import { probeSentences } from '../../../src/report/probe-messages.ts';
 import { bottleneckSentences } from '../../../src/report/system/messages.ts';
+import { loadSection } from '../../../src/report/text/finding-sections.ts';
+import { createPaint } from '../../../src/report/text/typeset.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { assembleResult } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
@@ -17,6 +19,7 @@ function run(text: string) {
   const { summary } = whole;
   const printed = [
     ...bottleneckSentences(summary),
+    ...loadSection(whole, createPaint(false), 80, true),
     ...keyNumbers(findingsOf(whole), whole).map(({ label, value }) => `${label}: ${value}`),
     ...parsed.warnings.map(({ expected }) => expected),
   ].join('\n');
@@ -83,7 +86,7 @@ const CASES: readonly Case[] = [
       'retry: none',
       'retry: none, keys: {uniform: 1}',
     ),
-    ['times the mean number of requests'],
+    ['with 100 % of the requests'],
     [
       ['ring-hash', 'bounded-load-hash'],
       ['ring-hash', 'least-connections'],
@@ -96,7 +99,7 @@ warmup: 2min
 services:
   app: {kind: sharded-store, instances: 6, ranges: 6, node: {cores: 1}, cpu: {request: 40ms}, placement: by-load, split: {load: 9000/s}}
 clients: {users: {target: app, arrivals: {poisson: 30/s}, keys: {hot-set: {count: 6000, hot: 200, share: 95%}}, mix: {read: 100%}, timeout: 2s, retry: none}}`,
-    ['its busiest range gets'],
+    ['Hottest range'],
     [['9000/s', '8/s']],
   ],
   [
