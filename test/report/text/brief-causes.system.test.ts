@@ -73,15 +73,15 @@ it('does not blame a timeout for a missed objective of latency', () => {
   expect(text).toContain('web responds too slowly');
 });
 
-it('does not call a load even beside servers that get little of it', () => {
+it('shows the server that gets little of a load beside the busiest', () => {
   // The jobs need 18 of 20 cores, so the busiest node has at most 1.11 times the mean, and the last one half its cores in use.
   const packed = briefOf(`duration: 30min
 services: {grid: {kind: batch, instances: 5, scheduler: first-come-first-served}}
 jobs: {samples: {target: grid, arrivals: {constant: 6/min}, tasks: 2, runtime: 89s}}`);
-  expect(packed).toMatch(/some servers underused, .* \(grid-5 at [45]\d %\)/);
+  expect(packed).toMatch(/grid +5 .* CPU +(99|100) % +(8[89]|90) % +[45]\d %/);
 });
 
-it('names an idle server that attracts most of the requests', () => {
+it('shows that an idle server attracts most of the requests', () => {
   // The four good servers complete at most 8 of the 40 requests a second.
   const text = briefOf(`duration: 1min
 services:
@@ -89,7 +89,7 @@ services:
     {kind: pool, instances: 5, waitTime: 500ms, concurrency: 100, balancer: least-connections, startUp: {readiness: 0s},
      releases: [{at: 0s, strategy: {canary: {steps: [{share: 20%, for: 10min}]}}, bad: {errors: 100%, takes: 0s}}]}
 clients: {users: {target: web, arrivals: {constant: 40/s}, retry: none}}`);
-  expect(text).toMatch(/Load on web +web-\d gets [78]\d % of the requests/);
+  expect(text).toMatch(/web +\d.* [78]\d % .*\n +Busiest server +web-\d/);
 });
 
 it('does not take a small, steady backlog for an incident', () => {
@@ -110,7 +110,7 @@ it('explains a hot server by its hot range, and not by a few more leaders', () =
 services: {db: {kind: sharded-store, instances: 6, ranges: 24, partitioning: hash}}
 clients: {users: {target: db, arrivals: {poisson: 100/s}, keys: {hot-set: {count: 100000, hot: 1, share: 50%}}}}`);
   // Half of the requests, and a 24th of the others.
-  expect(text).toMatch(/its busiest range gets 5[0-4] % of the requests/);
+  expect(text).toMatch(/Hottest range +range \d+, with 5[0-4] % of the requests/);
   expect(text).not.toContain('leads');
 });
 

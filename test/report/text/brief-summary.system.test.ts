@@ -30,7 +30,7 @@ faults: [{crash: leader of store, every: {exponential: 1min}, for: 10s}]`,
   expect((100 * failed) / all).toBeCloseTo(percent, 1);
 });
 
-it('names a lasting overload, and not the uneven second at its end', () => {
+it('names the whole of a lasting overload, and not the second at its end', () => {
   const text = briefOf(
     `duration: 3min
 services:
@@ -46,8 +46,7 @@ clients: {users: {target: web, arrivals: {poisson: 20/s}, timeout: 10s, retry: n
     { seed: 42 },
   );
   // Two calls a second fill the 8 slots in 4 s, and the first slot is free after 60 s.
-  expect(numbersIn(text, /Load on web +overloaded for (\d+) s/)[0]).toBeCloseTo(60 - 4, -1);
-  expect(text).not.toContain('uneven');
+  expect(text).toMatch(/web +2 .* slots +(9\d|100) % .* 3[0-4] s to 1 min 3[0-4] s\n/);
 });
 
 it('answers with the overwrites of a deposed leader, although nothing is down', () => {
