@@ -68,6 +68,6 @@ export const hottestRow = ({ hottest }: ShownLoad): [label: string, value: strin
 export function loadCaveat({ summary, runs }: Result): string | undefined {
   if (summary.estimate !== undefined) return 'The load is that of a time without incidents.';
   if (summary.peakLoad !== undefined) return undefined;
-  const over = runs.length > 1 ? 'by name over all runs, which can hide a skew' : 'over the whole run';
-  return `This result has only each server's mean ${over}. Run its scenario again for the fullest period.`;
+  const over = runs.length > 1 ? 'by name over all runs can hide a skew' : 'over the whole run can hide an overload';
+  return `Means ${over}. Run the scenario again.`;
 }

@@ -12,7 +12,9 @@ export interface ShownLoad extends PeakLoad {
 
 /** What an older result has: the CPU and the requests of each server, over the whole of all runs. */
 function peaksOfWholeRun(all: readonly NodeLoad[], endSeconds: number): ResourcePeak[] {
-  const nodes = all.filter(({ onShare = 1, inServiceShare = onShare }) => inServiceShare > 0);
+  const nodes = all
+    .filter(({ onShare = 1, inServiceShare = onShare }) => inServiceShare > 0)
+    .map((node) => ({ ...node, busyShare: Math.min(1, node.busyShare) }));
   const requests = sum(nodes.map((node) => node.requests));
   const peakOf = (resource: 'CPU' | 'requests', useOf: (node: NodeLoad) => number): ResourcePeak[] => {
     const ranked = keptRanks(nodes.toSorted((a, b) => useOf(b) - useOf(a)));

@@ -119,7 +119,8 @@ export function loadSection(result: Result, paint: Paint, width: number, isBrief
   if (rows.length === 0) return [];
   const loads = rows.flatMap(({ load }) => load ?? []);
   const described = isBrief ? loads.filter((load, i) => i === 0 || load.hottest !== undefined) : loads;
-  const details = described.flatMap((load) => {
+  // The means by name of an older result do not say which server was the busiest in any run.
+  const details = (result.summary.peakLoad ? described : []).flatMap((load) => {
     const seed = seedOf(load, result);
     const share = requestShareText(load, result);
     const busiest = hasBusiest(load) && ['Busiest server', busiestName(load) + (share ? `, with ${share}` : '')];
