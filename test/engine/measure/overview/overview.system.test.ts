@@ -19,7 +19,12 @@ describe('the overview of a run', () => {
     (text) => {
       const { overview, lostOverTime: _, ...rest } = runScenario(scenarioOf(text), 1, { overview: true })!;
       expect(overview).toBeDefined();
-      expect(rest).toEqual(runScenario(scenarioOf(text), 1));
+      // The run that is drawn also has the spread of its servers over time.
+      const peaks = Object.entries(rest.peakLoad!).map(([service, own]) => [
+        service,
+        own.map((peak) => ({ ...peak, spread: undefined })),
+      ]);
+      expect({ ...rest, peakLoad: Object.fromEntries(peaks) }).toEqual(runScenario(scenarioOf(text), 1));
     },
   );
 });
