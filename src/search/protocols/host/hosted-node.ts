@@ -3,14 +3,7 @@
  * properties. Searches, explorations and simulations all run the user's code through it.
  */
 
-import type {
-  Environment,
-  Message,
-  Process,
-  ProcessId,
-  Recovered,
-  StorageError,
-} from '../../../algorithms/environment.ts';
+import type { Message, Process, ProcessId, Recovered, StorageError } from '../../../algorithms/environment.ts';
 import { checkingRecord } from '../../../algorithms/metric-registry.ts';
 import type { RecordMetric } from '../../../algorithms/own-metrics.ts';
 import type { Micros } from '../../../core/time.ts';
@@ -25,29 +18,20 @@ import {
   BadSystem,
   type ReportedEvent,
   type SystemDefinition,
-  type SystemEnvironment,
   type SystemNodeView,
   type SystemProcess,
   type SystemTimer,
-  type TaskEnvironment,
 } from '../system.ts';
 import { type AsyncMembers, type CodeTracing, RELEASE, releaseProcess, TRACING } from './async-process.ts';
 import { HANDLERS } from './check-process.ts';
+import { type NodeEnvironment, type PlainEnvironment, plainEnvironment } from './plain-environment.ts';
 import { createProcess, stateAfterRestart } from './restarted-copy.ts';
 import { isTaskReply, isWaitTimer, type TaskHost, Tasks } from './tasks.ts';
 import { RoleUsage } from './usage.ts';
 import { runUserCode } from './user-code.ts';
 
-/** The size of a message or a record without the values that clients have written. */
-const BYTES = 64;
 /** So many of a node's last messages are checked again when its disk changes. That keeps long simulations linear. */
 const REMEMBERED = 256;
-
-/** The host of a node, whose timers may have names. */
-export type NodeEnvironment = Omit<Environment, 'setTimer' | 'cancelTimer'> &
-  Pick<SystemEnvironment, 'setTimer' | 'cancelTimer'>;
-
-type PlainEnvironment = Omit<SystemEnvironment, keyof TaskEnvironment>;
 
 export class HostedNode implements Process {
   readonly place: RoleNode;
@@ -306,78 +290,21 @@ export class HostedNode implements Process {
   }
 
   private extend(host: NodeEnvironment): PlainEnvironment {
-    const { disk, place, note, usage, valueBytesIn } = this;
-    const answer = (fact: SystemFact): void => this.emit(() => note(fact));
-    const plain: PlainEnvironment = {
-      now: () => host.now(),
-      random: () => host.random(),
-      observe: (event) => host.observe(event),
-      sendBacklog: () => host.sendBacklog?.() ?? 0,
+    const { place, incarnation, disk, usage, events, valueBytesIn, note } = this;
+    return plainEnvironment(host, {
+      place,
+      incarnation,
+      disk,
+      usage,
+      events,
+      valueBytesIn,
+      note,
+      sent: this.checksDurability ? this.sent : undefined,
+      emit: (output) => this.emit(output),
       record: (metric, value) => this.recordMetric(metric, value),
-      halt: (reason) => host.halt(reason),
-      self: place.id,
-      incarnation: this.incarnation,
-      wallClock() {
-        usage.readsWallClock = true;
-        return host.wallClock();
-      },
-      setTimer: (timer, delay) => {
-        const isTimer = typeof timer === 'string' ? timer !== '' && !isWaitTimer(timer) : Number.isInteger(timer);
-        if (!isTimer || !(delay >= 0))
-          throw new RangeError(
-            MISUSE.expected('the arguments of setTimer', 'a name or a whole number, and a delay in microseconds'),
-          );
-        this.setTimer(timer, delay, timer);
-      },
-      cancelTimer: (timer) => host.cancelTimer(timer),
-      send: (to, message, bytes = BYTES + (valueBytesIn?.(message) ?? 0)) => {
-        if (!Number.isInteger(to) || to < 0 || to > place.peers.length) throw new RangeError(MISUSE.noSuchNode(to));
-        if (typeof message?.kind !== 'string')
-          throw new BadSystem(MISUSE.expected(`the message ${show(message)}`, 'an object with a text as its kind'));
-        const copy = copyOf(message);
-        usage.sentKinds.add(copy.kind);
-        this.emit(() => {
-          if (this.checksDurability) this.sent.push(copy);
-          host.send(to, copy, bytes);
-        });
-      },
-      storage: {
-        append(record, bytes = BYTES + (valueBytesIn?.(record) ?? 0)) {
-          const copy = copyOf(record);
-          usage.writesDisk = true;
-          disk.append(copy);
-          host.storage.append(copy, bytes);
-        },
-        rewrite(records, bytes = BYTES * records.length + (valueBytesIn?.(records) ?? 0)) {
-          const copy = copyOf(records);
-          usage.writesDisk = true;
-          disk.rewrite(copy);
-          host.storage.rewrite(copy, bytes);
-        },
-        sync: (token = 0) => {
-          this.syncWaiters.push(undefined);
-          disk.sync(token, undefined, 0);
-          host.storage.sync(token);
-        },
-      },
-      persistSync: (...records) => this.persistSync(records, plain.storage),
-      reply: (call, result) =>
-        answer({
-          type: 'answered',
-          call,
-          status: 'ok',
-          result: result === undefined ? undefined : asJson('a result', result),
-        }),
-      refuse(call, redirect) {
-        // `calls.forEach(env.refuse)` passes an index, and -1 often stands for an unknown leader, so no value is an error.
-        const isNode = typeof redirect === 'number' && place.peers.includes(redirect);
-        answer({ type: 'answered', call, status: 'refused', redirect: isNode ? redirect : undefined });
-      },
-      report: (event) => {
-        const copy = copyOf(event);
-        this.emit(() => this.events.push(copy));
-      },
-    };
-    return plain;
+      setTimer: (timer, delay) => this.setTimer(timer, delay, timer),
+      beginSync: () => void this.syncWaiters.push(undefined),
+      persistSync: (records, storage) => this.persistSync(records, storage),
+    });
   }
 }
