@@ -178,6 +178,18 @@ const checkSystemRows = ['raft', 'paxos'].map((example) => ({
   parameters: { example, warm: false, repeats: 1 },
 }));
 
+const searchStepRows = [
+  ['two-phase commit', { example: 'two-phase-commit', exported: 'twoPhaseCommit', runs: 2000 }],
+  ['async Raft', { runs: 200 }],
+].map(([subject, parameters]) => ({
+  group: 'a warm search',
+  subject,
+  case: 'search-steps',
+  takesRoot: true,
+  rounds: 3,
+  parameters: { ...parameters, warm: false, repeats: 1 },
+}));
+
 const asyncRaftRows = [
   ['as a program, 300 runs', { asProgram: true, runs: 300 }],
   ['as an async node, 300 runs', { runs: 300 }],
@@ -489,6 +501,13 @@ export function cases(quick) {
     { title: 'Short commands', rows: shortCommandRows, ...WHOLE_COMMANDS },
     { title: 'Busy systems', rows: [busyTiersRow(quick)], ...WHOLE_COMMANDS },
     { title: 'Protocol definitions', rows: checkSystemRows, ...WHOLE_COMMANDS },
+    {
+      title: 'Steps of a search',
+      rows: searchStepRows,
+      rate: ({ seconds, events, runs }) =>
+        `${((1e6 * seconds) / events).toFixed(1)} µs a step, ${Math.round(events / runs)} steps a run`,
+      alone: true,
+    },
     { title: 'Async code', rows: asyncRaftRows, rate: WHOLE_COMMANDS.rate },
     peers(share, simpy),
     { title: 'Hold model', rows: holdRows, rate: millions },
