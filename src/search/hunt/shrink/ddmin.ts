@@ -7,28 +7,19 @@
  * `fails` is never asked about `items` itself. It may answer false for lack of budget: the result still fails.
  */
 export function ddmin<T>(items: readonly T[], fails: (subset: readonly T[]) => boolean): readonly T[] {
-  const search = ddminSubsets(items);
-  let asked = search.next();
-  while (!asked.done) asked = search.next(fails(asked.value));
-  return asked.value;
-}
-
-/** The same for a caller that pauses: it yields each subset, and is told whether that fails. */
-export function* ddminSubsets<T>(items: readonly T[]): Generator<readonly T[], readonly T[], boolean> {
   if (items.length === 0) return items;
-  if (yield []) return [];
+  if (fails([])) return [];
   let current = items;
   let parts = 2;
   let next = 0;
   while (current.length > 1) {
     const chunks = split(current, parts);
-    const alone = parts === 2 ? yield* firstFailing(chunks, (chunk) => chunk) : undefined;
+    const alone = parts === 2 ? chunks.find((chunk) => fails(chunk)) : undefined;
     if (alone !== undefined) {
       current = alone;
       continue;
     }
-    const gone =
-      chunks.length === 2 ? undefined : yield* firstFailing(from(next, chunks), (chunk) => without(chunk, chunks));
+    const gone = chunks.length === 2 ? undefined : from(next, chunks).find((chunk) => fails(without(chunk, chunks)));
     if (gone !== undefined) {
       current = without(gone, chunks);
       parts = Math.max(parts - 1, 2);
@@ -39,14 +30,6 @@ export function* ddminSubsets<T>(items: readonly T[]): Generator<readonly T[], r
     } else break;
   }
   return current;
-}
-
-function* firstFailing<Chunk>(
-  chunks: readonly Chunk[],
-  subsetOf: (chunk: Chunk) => Chunk,
-): Generator<Chunk, Chunk | undefined, boolean> {
-  for (const chunk of chunks) if (yield subsetOf(chunk)) return chunk;
-  return undefined;
 }
 
 /** Into `parts` runs of nearly equal length. */

@@ -1,6 +1,5 @@
 /** Removes steps, faults and nodes from a schedule, and simplifies its operations, for as long as it violates the same property. */
 
-import { ddminSubsets } from '../../hunt/shrink/ddmin.ts';
 import { watchingGlobals } from '../host/user-code.ts';
 import { fewestNodes, placeNodes } from '../layout.ts';
 import { asOperation, simplerOperations } from '../operations.ts';
@@ -11,6 +10,8 @@ import { BadSystem, type SystemDefinition } from '../system.ts';
 
 /** The budget is in steps, so the result is the same on every machine. */
 const STEPS_MAX = 500_000;
+/** A chunk of at least so many steps that cannot go as a whole may still lose the steps of one node. */
+const BY_NODE_MIN = 8;
 
 /** Pauses before each run, with the length of the best schedule so far. */
 export type Shrinking<Result> = Generator<number, Result, void>;
@@ -61,12 +62,32 @@ export function* shrinkSchedule(
     }
     return false;
   }
+  /** From the end, where a removal makes the fewest later steps impossible. Returns whether any has succeeded. */
+  function* removesChunks(size: number): Shrinking<boolean> {
+    const before = best.steps.length;
+    for (let end = before; end > 0 && !isOver(); end = Math.min(end - size, best.steps.length))
+      for (const steps of withoutChunk(best.steps, Math.max(0, end - size), end, size >= BY_NODE_MIN))
+        if (yield* attempt({ ...best, steps })) break;
+    return best.steps.length < before;
+  }
   do {
-    const subsets = ddminSubsets(best.steps);
-    let asked = subsets.next();
-    while (!asked.done && !isOver()) asked = subsets.next(yield* attempt({ ...best, steps: asked.value }));
+    for (let size = best.steps.length; size > 1; size = Math.ceil(Math.min(size, best.steps.length) / 2))
+      yield* removesChunks(size);
+    while (yield* removesChunks(1));
   } while (yield* simplifies());
   return best;
+}
+
+function* withoutChunk(
+  steps: readonly ScheduleStep[],
+  start: number,
+  end: number,
+  isByNode: boolean,
+): Generator<ScheduleStep[]> {
+  yield steps.toSpliced(start, end - start);
+  if (!isByNode) return;
+  for (const node of new Set(steps.slice(start, end).map((step) => step.node)))
+    yield steps.filter((step, at) => at < start || at >= end || step.node !== node);
 }
 
 function* simplerSchedules(system: SystemDefinition, schedule: StepSchedule): Generator<StepSchedule> {
