@@ -2,7 +2,7 @@
 /** The entry point. It turns on Node's compile cache (Node 22 and later) and starts a thread before it loads the program. */
 import module from 'node:module';
 import { dirname } from 'node:path';
-import { prestartWorker } from '../host/process/prestart-worker.ts';
+import { prestartWorker } from '../host/process/idle-threads.ts';
 
 // Every user of the machine can see a process's command line, so hide one that may hold a password.
 if (process.argv.some((word) => /rediss?:\/\//i.test(word))) process.title = 'fivenines';

@@ -11,7 +11,7 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
-import { takeThread } from '../process/prestart-worker.ts';
+import { takeThread } from '../process/idle-threads.ts';
 import type { HeartbeatOrder } from './lock-heartbeat.ts';
 import { describeSelf, isLocal, isRunning, type LockHolder, parseHolder } from './lock-holder.ts';
 import { guardWrites, makeFolder } from './write-file.ts';

@@ -5,11 +5,12 @@
  * Pages bundle the main entry with plug-ins, so Node's modules are only looked up once a call is made.
  */
 
-import type { ChildProcess } from 'node:child_process';
+import type { Readable } from 'node:stream';
 import { onOwnMessage } from '../process/on-own-message.ts';
 import { UsageError } from '../process/usage-error.ts';
 import { inTurn } from './call-limit.ts';
-import type { CallMessage, CallRequest } from './call-messages.ts';
+import { type CallMessage, type CallRequest, END_OF_CALL, needsOwnProcess } from './call-messages.ts';
+import { endProcess, keepProcess, takeProcess } from './call-processes.ts';
 import { entriesOf, flagValues, scenarioText } from './option-flags.ts';
 import type { CommonCallOptions } from './options.ts';
 
@@ -33,9 +34,8 @@ export async function callCommand(
   if (signal !== undefined) allowManyListeners(signal);
   const file = scenario instanceof URL ? process.getBuiltinModule('node:url').fileURLToPath(scenario) : scenario;
   const source = typeof file === 'string' ? { file } : { file: '<scenario>', text: scenarioText(scenario) };
-  const request = { command, ...source, flags: flagValues(rest) };
-  const cwd = process.cwd();
-  return inTurn(() => inChildProcess(request, cwd, listeners), signal);
+  const request = { command, ...source, flags: flagValues(rest), cwd: process.cwd() };
+  return inTurn(() => inChildProcess(request, listeners, !needsOwnProcess(request)), signal);
 }
 
 function checkListeners({ signal, ...callbacks }: Listeners): void {
@@ -55,34 +55,36 @@ function allowManyListeners(signal: AbortSignal): void {
   }
 }
 
-function startProcess(cwd: string): ChildProcess {
-  const manifest = process
-    .getBuiltinModule('node:module')
-    .createRequire(import.meta.url)
-    .resolve('fivenines/package.json');
-  const program = process.getBuiltinModule('node:path').join(manifest, '../dist/program/call-process.js');
-  return process.getBuiltinModule('node:child_process').fork(program, {
-    cwd,
-    // The caller's flags, such as --eval or --inspect, are not meant for this process.
-    execArgv: [],
-    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    serialization: 'advanced',
+const isReply = (message: CallMessage | undefined): boolean =>
+  message?.kind === 'answer' || message?.kind === 'refusal';
+
+/** Resolves at the end of the call's output, with whether the process waits for another call. */
+function readLines(input: Readable, onLine: (line: string) => void): Promise<boolean> {
+  const reader = process.getBuiltinModule('node:readline').createInterface({ input });
+  return new Promise((resolve) => {
+    reader.on('close', () => resolve(false));
+    reader.on('line', (line) => {
+      if (!line.endsWith(END_OF_CALL)) return onLine(line);
+      if (line !== END_OF_CALL) onLine(line.slice(0, -END_OF_CALL.length));
+      resolve(true);
+      reader.close();
+    });
   });
 }
 
-/** Settles only once the process has ended. */
-async function inChildProcess(
-  request: CallRequest,
-  cwd: string,
-  { signal, onProgress, onNotice }: Listeners,
-): Promise<unknown> {
+/** Settles only once the process has ended, or is idle. */
+async function inChildProcess(request: CallRequest, listeners: Listeners, mayReuse: boolean): Promise<unknown> {
+  const { signal, onProgress, onNotice } = listeners;
   signal?.throwIfAborted();
-  const child = startProcess(cwd);
-  const { once } = process.getBuiltinModule('node:events');
-  await once(child, 'spawn');
+  const taken = await takeProcess(mayReuse);
+  const { child } = taken;
   // A message fails only if the process has ended, which is reported below.
   const send = (message: CallRequest | 'stop'): void => void child.send(message, () => {});
-  const stop = (): void => send('stop');
+  let isStopped = false;
+  const stop = (): void => {
+    isStopped = true;
+    send('stop');
+  };
   const thrown: unknown[] = [];
   const notify = async (listen: () => unknown): Promise<void> => {
     try {
@@ -93,32 +95,37 @@ async function inChildProcess(
     }
   };
   const lines: string[] = [];
-  for (const input of [child.stdout!, child.stderr!]) {
-    process
-      .getBuiltinModule('node:readline')
-      .createInterface({ input })
-      .on('line', (line) => {
-        if (lines.push(line) > QUOTED_LINES) lines.shift();
-        void notify(() => onNotice?.(line));
-      });
-  }
-  let reply: CallMessage | undefined;
-  onOwnMessage(child, (message: CallMessage) => {
-    if (message.kind === 'progress') void notify(() => onProgress?.(message.progress));
-    else if (message.kind === 'answer' || message.kind === 'refusal') reply = message;
+  const onLine = (line: string): void => {
+    if (lines.push(line) > QUOTED_LINES) lines.shift();
+    void notify(() => onNotice?.(line));
+  };
+  const outputs = Promise.all([readLines(child.stdout!, onLine), readLines(child.stderr!, onLine)]);
+  let last: CallMessage | undefined;
+  const ended = new Promise<string | number | undefined>((resolve) => {
+    child.once('close', (code, killedBy) => resolve(killedBy ?? code ?? undefined));
+    onOwnMessage(child, (message: CallMessage) => {
+      if (message.kind === 'progress') void notify(() => onProgress?.(message.progress));
+      if (!isReply(last) && (message.kind === 'progress' || isReply(message))) last = message;
+      // The channel and the two outputs are read in any order.
+      if (message.kind === 'answer') void outputs.then((waits) => waits.every(Boolean) && resolve(undefined));
+    });
   });
   send(request);
   if (signal?.aborted) stop();
   signal?.addEventListener('abort', stop);
-  const [code, killedBy] = await once(child, 'close');
+  const end = await ended;
   signal?.removeEventListener('abort', stop);
+  child.removeAllListeners('message').removeAllListeners('close');
+  if (end === undefined && !isStopped) keepProcess(taken);
+  else endProcess(child);
 
   if (thrown.length > 0) throw thrown[0];
-  if (reply?.kind === 'answer') return reply.answer;
-  if (reply?.kind === 'refusal') throw new UsageError(reply.message, reply.problems);
+  if (last?.kind === 'answer') return last.answer;
+  if (last?.kind === 'refusal') throw new UsageError(last.message, last.problems);
   signal?.throwIfAborted();
-  if (code === BAD_INPUT) throw new UsageError(lines.join('\n'));
-  throw new Error(
-    [`${request.command} ended without an answer (${killedBy ?? `exit code ${code}`})`, ...lines].join('\n'),
-  );
+  // An idle process may have ended just before it was taken.
+  if (!taken.isNew && last === undefined && lines.length === 0) return inChildProcess(request, listeners, false);
+  if (end === BAD_INPUT) throw new UsageError(lines.join('\n'));
+  const how = typeof end === 'string' ? end : `exit code ${end}`;
+  throw new Error([`${request.command} ended without an answer (${how})`, ...lines].join('\n'));
 }

@@ -9,7 +9,15 @@ export interface CallRequest {
   readonly file: string;
   readonly text?: string;
   readonly flags: FlagValues;
+  readonly cwd: string;
 }
+
+/** A plug-in changes its process, and a queue connects it to a server. */
+export const needsOwnProcess = ({ flags }: CallRequest): boolean =>
+  flags.plugin !== undefined || flags.queue !== undefined;
+
+/** The last line of both outputs of a call, if its process waits for another. */
+export const END_OF_CALL = '\0end of call';
 
 /** The process sends its progress, and then at most one other message. Without one, its notices say why there is no answer. */
 export type CallMessage =

@@ -1,4 +1,4 @@
-/** A library call as the caller of its command, in the call's own process. */
+/** A library call as the caller of its command, in a child process. */
 
 import { hideSecrets } from '../campaigns/queue/redis-address.ts';
 import { COMPARE_OPTIONS } from '../commands/compare/compare-arguments.ts';
@@ -8,7 +8,7 @@ import type { CommandCaller } from '../commands/parts/caller.ts';
 import { EXIT, type ExitCode } from '../commands/parts/exit.ts';
 import { loadedPlugins } from '../commands/parts/options.ts';
 import type { CommandProgress } from '../commands/parts/progress.ts';
-import { setAsideAfterRefusal } from '../commands/parts/result-folders.ts';
+import { beginCommandLine, setAsideAfterRefusal } from '../commands/parts/result-folders.ts';
 import { RUN_OPTIONS } from '../commands/run/run-arguments.ts';
 import { runFiles } from '../commands/run/run-files.ts';
 import { parseJson } from '../files/json.ts';
@@ -49,10 +49,17 @@ async function serveCompare({ file, flags }: CallRequest, caller: CommandCaller)
   return { exit, json };
 }
 
-export async function serveCall(request: CallRequest, signal: CommandCaller['signal']): Promise<ExitCode> {
+export interface CallEnd {
+  readonly exit: ExitCode;
+  /** It has answered, and has left nothing in the process that a later call would notice. */
+  readonly isReusable?: boolean;
+}
+
+export async function serveCall(request: CallRequest, signal: CommandCaller['signal']): Promise<CallEnd> {
   const { command, file, text, flags } = request;
   // Reports and locks name the command that repeats the call.
-  process.argv.push(command, text === undefined ? asPath(file) : '-', ...flagWords(flags));
+  process.argv = [...process.argv.slice(0, 2), command, text === undefined ? asPath(file) : '-', ...flagWords(flags)];
+  beginCommandLine();
   tuneEngine();
   let last: CommandProgress = { stage: file, share: 0, finished: 0, planned: 0 };
   const show = (progress: CommandProgress): void => {
@@ -64,15 +71,15 @@ export async function serveCall(request: CallRequest, signal: CommandCaller['sig
     const { exit, json } = await (command === 'run' ? serveRun : serveCompare)(request, caller);
     printPluginWarnings(wallClockWarnings());
     // An answer with this code comes from workers that disagree.
-    if (json === undefined || exit === EXIT.internal) return exit;
+    if (json === undefined || exit === EXIT.internal) return { exit };
     if (!signal().aborted && last.share < 1) show({ ...last, share: 1, secondsLeft: 0 });
     const bytes = Buffer.concat(Array.from(batchesOf(json), (batch) => Buffer.from(batch)));
     await send({ kind: 'answer', answer: parseJson(bytes) });
-    return exit;
+    return { exit, isReusable: loadedPlugins.length === 0 };
   } catch (error) {
     if (typeof flags.out === 'string' && flags.out !== '')
       await setAsideAfterRefusal(command, { file, out: flags.out });
-    return reportFailure(error);
+    return { exit: await reportFailure(error) };
   }
 }
 

@@ -10,13 +10,11 @@ import { createRunScheduler, type RunAssignment } from '../../../simulation/comp
 import { blameOnPlugin, failureOfPlugin, type PluginFailure } from '../../plugins/plugin-failure.ts';
 import type { SimulateOptions } from '../run/simulate-all.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
-import { type KeptThreads, runOnWorkers } from '../threads/run-on-workers.ts';
+import { runOnWorkers } from '../threads/run-on-workers.ts';
 import type { CompareAnswer, CompareTask } from './compare-worker.ts';
 
 /** The module of the worker threads, which turns a `CompareTask` into a `CompareAnswer`. */
 export const compareModule = new URL('./compare-worker.js', import.meta.url);
-
-export type CompareThreads = KeptThreads<CompareTask, CompareAnswer>;
 
 export interface TimedComparedRun extends ComparedRun {
   readonly wallSeconds: number;
@@ -30,7 +28,6 @@ export interface CompareAllOptions extends Pick<SimulateOptions, 'jobs' | 'plugi
   readonly shard?: Shard;
   /** By variant: how many of the seeds it gets. Default: all. */
   readonly seedCounts?: readonly number[];
-  readonly kept?: CompareThreads;
   /** Whether to skip idle time. */
   readonly skip: boolean;
   /** A run that is known already is not simulated again. */
@@ -74,7 +71,7 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
   let spent = 0;
   await runOnWorkers<RunAssignment, CompareTask, CompareAnswer>({
     module: compareModule,
-    kept: options.kept,
+    sharesThreads: true,
     threads: Math.max(1, Math.min(options.jobs, missing.length)),
     plugins,
     signal,

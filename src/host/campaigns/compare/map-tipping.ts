@@ -33,6 +33,7 @@ export async function findColumns(options: TippingOptions): Promise<TippingAnswe
     module: new URL('./tipping-worker.js', import.meta.url),
     threads: Math.min(jobs, count),
     plugins,
+    sharesThreads: true,
     signal,
     next: () => (dealt < count ? dealt++ : undefined),
     nameOf: (column) => `column ${column + 1} of the map`,

@@ -30,7 +30,11 @@ export async function runRemedySearch(search: RunSearch, options: RemedyRunOptio
     about: { fivenines: 'remedies', version, engine },
     nameOf: ({ run }) => run,
   });
-  const pool = openWorkerPool<CompareTask, CompareAnswer>(compareModule, { threads: jobs, plugins });
+  const pool = openWorkerPool<CompareTask, CompareAnswer>(compareModule, {
+    threads: jobs,
+    plugins,
+    sharesThreads: true,
+  });
   let finished = 0;
   let planned = 0;
   const make = async (wanted: WantedRun): Promise<void> => {

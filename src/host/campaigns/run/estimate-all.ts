@@ -79,7 +79,7 @@ export async function followOnWorkers<Value>(
     });
   const pool = openWorkerPool<{ sample: SampleTask } | { picture: PictureTask }, TimedSample | PictureOutcome>(
     simulateModule,
-    { threads: jobs, plugins },
+    { threads: jobs, plugins, sharesThreads: true },
   );
   const outcomes = new Map<string, Promise<SampleOutcome>>();
   let finished = 0;

@@ -32,7 +32,11 @@ export async function runExperiments(search: CauseSearch, options: ExperimentOpt
       about: { fivenines: 'causes', version, engine },
       nameOf: ({ run }) => run,
     });
-  const pool = openWorkerPool<ExperimentOrder, TimedExperiment>(simulateModule, { threads: jobs, plugins });
+  const pool = openWorkerPool<ExperimentOrder, TimedExperiment>(simulateModule, {
+    threads: jobs,
+    plugins,
+    sharesThreads: true,
+  });
   let finished = 0;
   let planned = 0;
   const make = async (experiment: Experiment): Promise<void> => {

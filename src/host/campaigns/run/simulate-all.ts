@@ -19,7 +19,7 @@ export interface SimulateOptions {
   readonly jobs: number;
   /** Absolute paths of modules that register algorithms, loaded in every worker. */
   readonly plugins: readonly string[];
-  /** Start with the last seed. */
+  /** Start with the last seed, and in new threads. */
   readonly backwards?: boolean;
   /** Whether to skip idle time. Default: true. */
   readonly skip?: boolean;
@@ -76,6 +76,7 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
       module: simulateModule,
       threads: Math.max(1, Math.min(options.jobs, missing.length)),
       plugins,
+      sharesThreads: options.backwards !== true,
       signal,
       next: () => missing[next++],
       nameOf: (seed) => `the run with seed ${seed}`,

@@ -3,7 +3,7 @@
  * tasks stop cooperatively. A task that does not, such as an algorithm in an endless loop, is abandoned after a grace
  * period.
  */
-import { openWorkerPool, type TaskInFlight, type WorkerPool } from './worker-pool.ts';
+import { openWorkerPool, type TaskInFlight } from './worker-pool.ts';
 
 export interface RunOnWorkersOptions<Item, Task, Answer> {
   /** The module that the threads run. It must call `serveTasks`. */
@@ -23,13 +23,8 @@ export interface RunOnWorkersOptions<Item, Task, Answer> {
   /** Called periodically with the progress of each task in flight. */
   readonly onTick: (inFlight: ReadonlyMap<Item, number>) => void;
   readonly signal?: AbortSignal;
-  /** Keeps the threads, and the code that they have compiled, for the next call. The caller closes its `pool`. */
-  readonly kept?: KeptThreads<Task, Answer>;
-}
-
-export interface KeptThreads<Task, Answer> {
-  pool?: WorkerPool<Task, Answer | undefined>;
-  threads: number;
+  /** See `WorkerPoolOptions`. */
+  readonly sharesThreads?: boolean;
 }
 
 const TICK_MS = 100;
@@ -39,14 +34,8 @@ const GRACE_MS = 5000;
 export async function runOnWorkers<Item, Task, Answer>(
   options: RunOnWorkersOptions<Item, Task, Answer>,
 ): Promise<void> {
-  const { module, threads, plugins, next, taskOf, nameOf, onAnswer, onError, onTick, signal } = options;
-  const { kept = { threads: 0 } } = options;
-  if (kept.pool === undefined || kept.threads < threads) {
-    await kept.pool?.close();
-    kept.pool = openWorkerPool(module, { threads, plugins });
-    kept.threads = threads;
-  }
-  const { pool } = kept;
+  const { module, threads, plugins, next, taskOf, nameOf, onAnswer, onError, onTick, signal, sharesThreads } = options;
+  const pool = openWorkerPool<Task, Answer | undefined>(module, { threads, plugins, sharesThreads });
   const inFlight = new Map<Item, TaskInFlight<Answer | undefined>>();
   const ticker = setInterval(() => {
     onTick(new Map([...inFlight].map(([item, task]) => [item, task.progress()])));
@@ -82,6 +71,6 @@ export async function runOnWorkers<Item, Task, Answer>(
     clearInterval(ticker);
     clearTimeout(grace);
     signal?.removeEventListener('abort', stop);
-    if (options.kept === undefined) await pool.close();
+    await pool.close();
   }
 }

@@ -7,9 +7,9 @@ import type { Worker } from 'node:worker_threads';
 import { replaceHidden } from '../../../core/sanitize-text.ts';
 import { thrownIn } from '../../plugins/plugin-failure.ts';
 import { printPluginWarnings } from '../../plugins/plugin-warnings.ts';
+import { keepThread, takeThread } from '../../process/idle-threads.ts';
 import { isOutOfMemory, OutOfMemory } from '../../process/memory.ts';
 import { onOwnMessage } from '../../process/on-own-message.ts';
-import { takeThread } from '../../process/prestart-worker.ts';
 import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './answer-tasks.ts';
 import { LoopWatch } from './loop-watch.ts';
 
@@ -22,7 +22,7 @@ export interface WorkerPool<Task, Answer> {
   run(task: Task, name: string, signal?: AbortSignal): TaskInFlight<Answer>;
   /** Asks all tasks to end early, those that are still to come as well. */
   stop(): void;
-  /** Ends all threads. What they have not answered yet they never will. */
+  /** Ends the threads, or keeps the idle ones. What they have not answered yet they never will. */
   close(): Promise<void>;
 }
 
@@ -36,7 +36,12 @@ export interface WorkerPoolOptions extends ThreadData {
   readonly threads: number;
   /** The caller limits the time of its tasks, and ends one that is stuck in a plug-in itself. */
   readonly hasOwnLimit?: boolean;
+  /** It shares threads, and the code that they have compiled, with the earlier and later pools of the same module and plug-ins. */
+  readonly sharesThreads?: boolean;
 }
+
+/** An idle thread never collects its garbage, so a process that has more than this for each thread keeps none. */
+const KEPT_BYTES_MAX = 200 << 20;
 
 export class ThreadDied extends Error {
   override readonly name = 'ThreadDied';
@@ -55,16 +60,17 @@ interface Job<Task, Answer> extends Order<Task> {
 /** `module`: calls `serveTasks`. All threads start at once, for what V8 compiles on one it compiles anew on every other. */
 export function openWorkerPool<Task, Answer>(
   module: URL,
-  { threads, plugins, hasOwnLimit }: WorkerPoolOptions,
+  { threads, plugins, hasOwnLimit, sharesThreads }: WorkerPoolOptions,
 ): WorkerPool<Task, Answer> {
   const waiting: Job<Task, Answer>[] = [];
   /** What each thread does; undefined for those that wait. */
   const jobs = new Map<Worker, Job<Task, Answer> | undefined>();
   const loops = plugins.length > 0 && !hasOwnLimit && process.features.inspector ? new LoopWatch(plugins) : undefined;
+  const use = sharesThreads ? JSON.stringify(plugins) : undefined;
   let stopped = false;
 
   const start = (): Worker => {
-    const worker = takeThread(module);
+    const worker = takeThread(module, use);
     let cause: unknown;
     jobs.set(worker, undefined);
     onOwnMessage(worker, (reply: Reply<Answer>) => {
@@ -148,7 +154,12 @@ export function openWorkerPool<Task, Answer>(
       for (const job of [...waiting, ...jobs.values()]) if (job !== undefined) job.shared[STOP] = 1;
     },
     async close() {
-      const workers = [...jobs.keys()];
+      const keeps = use !== undefined && process.memoryUsage.rss() < (jobs.size + 1) * KEPT_BYTES_MAX;
+      const workers: Worker[] = [];
+      for (const [worker, job] of jobs) {
+        if (keeps && job === undefined) keepThread(module, worker, use);
+        else workers.push(worker);
+      }
       loops?.close();
       waiting.length = 0;
       jobs.clear();

@@ -1,7 +1,7 @@
 /** Runs the variants of a planned comparison through the journal: in this process, as one shard, or on a queue. */
 
 import { join } from 'node:path';
-import { type CompareThreads, compareAll } from '../../campaigns/compare/compare-all.ts';
+import { compareAll } from '../../campaigns/compare/compare-all.ts';
 import {
   type JournaledRun,
   type RanComparison,
@@ -142,7 +142,6 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
   tuneForRuns(scenarios, jobs, skip);
   const { journal, keys, wanted } = openJournal(call);
   const isFixed = context.until === undefined && !context.isStaged;
-  const kept: CompareThreads = { threads: 0 };
   let update: ProgressLine['update'] | undefined;
   const campaign =
     connection &&
@@ -174,7 +173,6 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     plugins,
     skip,
     signal,
-    kept,
     onLook(needed) {
       progress.nextStage(label, needed, isFixed ? 1 : PORTIONS.ofLook);
       update = connection === undefined ? withRunTime(call, needed, progress) : progress.update;
@@ -185,10 +183,7 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
       context.method && args.merging === undefined
         ? (soFar) => early.offer(() => earlyComparison(call, soFar()))
         : undefined,
-  }).finally(() => {
-    progress.end();
-    return kept.pool?.close();
-  });
+  }).finally(() => progress.end());
   if (ran.comparison !== undefined) await campaign?.page.end(ran.comparison.interrupted ? 'interrupted' : 'finished');
   return { ...ran, workersDiffer: campaign !== undefined && campaign.repeats.differing.length > 0 };
 }

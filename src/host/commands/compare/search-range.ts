@@ -13,7 +13,7 @@ import {
   USUAL_GOAL,
 } from '../../../simulation/shortcuts/incidents/plan-estimates.ts';
 import { sumOf } from '../../../simulation/shortcuts/incidents/sums.ts';
-import { type CompareThreads, compareAll } from '../../campaigns/compare/compare-all.ts';
+import { compareAll } from '../../campaigns/compare/compare-all.ts';
 import { type JournaledRun, throughJournal } from '../../campaigns/compare/run-comparison.ts';
 import { type FinishedRuns, openFinishedRuns, scenarioKeys } from '../../campaigns/journal/finished-runs.ts';
 import { followOnWorkers } from '../../campaigns/run/estimate-all.ts';
@@ -34,7 +34,6 @@ const SEEDS_WITHOUT_ESTIMATE = 2;
 export async function searchRange(call: CompareCall): Promise<Comparison | undefined> {
   const { plan, signal, progress, early } = call;
   const search = new RangeSearch(plan.context, plan.load);
-  const kept: CompareThreads = { threads: 0 };
   let journal: FinishedRuns<JournaledRun> | undefined;
   let comparison = (): Comparison | undefined => undefined;
   try {
@@ -43,8 +42,10 @@ export async function searchRange(call: CompareCall): Promise<Comparison | undef
       if (estimated.length > 0) await estimateTrials(call, estimated);
       const simulated = round.filter(({ seeds }) => seeds !== undefined);
       if (simulated.length > 0) {
+        const scenarios = simulated.map(({ scenario }) => scenario);
+        if (journal === undefined) tuneForRuns(scenarios, plan.jobs, call.args.skip);
         journal ??= openJournal(call);
-        await runTrials(call, simulated, journal, kept);
+        await runTrials(call, simulated, journal);
       }
       if (signal.aborted) return comparison();
       comparison = () => search.comparison(true);
@@ -53,7 +54,6 @@ export async function searchRange(call: CompareCall): Promise<Comparison | undef
     return search.comparison(false);
   } finally {
     progress.end();
-    await kept.pool?.close();
   }
 }
 
@@ -74,7 +74,6 @@ async function runTrials(
   call: CompareCall,
   trials: readonly RangeTrial[],
   journal: FinishedRuns<JournaledRun>,
-  kept: CompareThreads,
 ): Promise<void> {
   const {
     args: { skip },
@@ -85,7 +84,6 @@ async function runTrials(
   } = call;
   const scenarios = trials.map(({ scenario }) => scenario);
   const seedCounts = trials.map(({ seeds = 0 }) => seeds);
-  if (kept.pool === undefined) tuneForRuns(scenarios, jobs, skip);
   progress.nextStage(`${label}, search`, sumOf(seedCounts, Number), PORTIONS.ofSearchRound);
   const { runs, interrupted } = await compareAll({
     scenarios,
@@ -95,7 +93,6 @@ async function runTrials(
     plugins,
     skip,
     signal,
-    kept,
     ...throughJournal(journal, scenarioKeys(scenarios, { ...currentBuild(), plugins, skip })),
     onProgress: progress.update,
   });
