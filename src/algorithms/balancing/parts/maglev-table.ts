@@ -7,9 +7,12 @@
  */
 import type { Backend } from '../balancer.ts';
 import { hashNames, orderOfNames } from './name-hashes.ts';
+import { sharedTables } from './shared-tables.ts';
 
 /** The position of the backend of each of `size` places; `size` is prime. Empty without backends. */
-export function maglevTable(backends: readonly Backend[], size: number, salt = 0): Int32Array {
+export const maglevTable = sharedTables(fillTable);
+
+function fillTable(backends: readonly Backend[], size: number, salt = 0): Int32Array {
   if (backends.length === 0) return new Int32Array(0);
   const table = new Int32Array(size).fill(-1);
   const { first, second } = hashNames(backends, salt);

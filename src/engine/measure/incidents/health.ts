@@ -95,6 +95,35 @@ export function deferChanges(evaluate: (time: Micros) => void) {
   };
 }
 
+type Settle = (now: Micros) => void;
+
+/** By trace: the logs that have a deferred change. */
+const unsettled = new WeakMap<object, Set<Settle>>();
+
+/** `deferChanges`, where any client's operation also tells that a later time has come. A log without a change costs an operation nothing. */
+export function deferUntilOperation(
+  trace: Pick<Trace, 'subscribe'>,
+  evaluate: (time: Micros) => void,
+): ReturnType<typeof deferChanges> {
+  const waiting = unsettled.get(trace) ?? new Set<Settle>();
+  if (!unsettled.has(trace))
+    trace.subscribe('operation', ({ time }) => {
+      if (waiting.size > 0) for (const each of waiting) each(time);
+    });
+  unsettled.set(trace, waiting);
+  const { settle, changeAt } = deferChanges((time) => {
+    waiting.delete(settle);
+    evaluate(time);
+  });
+  return {
+    settle,
+    changeAt(time) {
+      changeAt(time);
+      waiting.add(settle);
+    },
+  };
+}
+
 export interface SampledService {
   readonly name: string;
   readonly nodes: readonly NodeId[];
