@@ -4,7 +4,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import type { ObservationOf } from './observation.ts';
 import type { Trace } from './trace.ts';
 
-type KindWithService = 'protocol' | 'apply' | 'operation' | 'server-write';
+type KindWithService = 'process' | 'protocol' | 'apply' | 'operation' | 'server-write';
 type Watcher = (observation: ObservationOf<KindWithService>) => void;
 
 /** By trace, kind and service. */

@@ -15,7 +15,10 @@ import { obstacles } from '../../scenario/memory/messages.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 
 /** Idle skips move requests closer together in machine time, up to about ten a second. */
-const SPLIT_LOAD_MIN = 100;
+export const SPLIT_LOAD_MIN = 100;
+
+export const isPlacedByLoad = ({ name }: ShardedStoreSpec['placement']): boolean =>
+  name !== 'by-count' && name !== 'random';
 
 /** The layout of the ranges then depends on the requests, so none of them can be left out. */
 const followsLoad = <Value>(
@@ -53,9 +56,7 @@ export const shardedStoreSettings = declareSettings<ShardedStoreSpec, keyof Base
     }),
   },
   placement: followsLoad((placement, { name }) =>
-    placement.name === 'by-count' || placement.name === 'random'
-      ? undefined
-      : `the placement of ${name} may depend on the load`,
+    isPlacedByLoad(placement) ? `the placement of ${name} may depend on the load` : undefined,
   ),
   split: followsLoad(({ load }, { name }) =>
     load < SPLIT_LOAD_MIN ? `${name} splits its ranges at a very low load` : undefined,

@@ -37,7 +37,7 @@ export interface RangeWatcher {
 
 /** For a protocol without these options: those of etcd. */
 const HEARTBEAT = 100 * MILLISECOND;
-const ELECTION: Range = { min: SECOND, max: 2 * SECOND };
+export const ELECTION: Range = { min: SECOND, max: 2 * SECOND };
 
 export class ShardedStore {
   readonly spec: ShardedStoreSpec;

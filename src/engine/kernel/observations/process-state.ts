@@ -1,6 +1,7 @@
 /** Whether a service runs on a node. `cluster/process-tracker.ts` decides that, and observers do not derive it from node events. */
 
 import type { NodeObservation, OfServiceOnNode } from '../observation.ts';
+import { subscribeTo } from '../subscribe-to.ts';
 import type { Trace } from '../trace.ts';
 
 /** `down`: the machine has failed or was stopped, or a process has halted. `off`: an operator or autoscaler has switched the service off. */
@@ -22,7 +23,5 @@ export function watchProcesses(
   service: string,
   watcher: (observation: ProcessObservation) => void,
 ): void {
-  trace.subscribe('process', (observation) => {
-    if (observation.service === service) watcher(observation);
-  });
+  subscribeTo(trace, service, 'process', watcher);
 }

@@ -12,7 +12,7 @@ import {
   planEstimates,
 } from '../../../simulation/shortcuts/incidents/plan-estimates.ts';
 import type { Sampling } from '../../../simulation/shortcuts/incidents/sample/incident-sampler.ts';
-import type { SampleOutcome, SampleTask } from '../../../simulation/shortcuts/incidents/sample/run-sample.ts';
+import type { SampleAnswer, SampleTask } from '../../../simulation/shortcuts/incidents/sample/run-sample.ts';
 import type { Estimation } from '../../../simulation/shortcuts/incidents/summarize/estimation.ts';
 import type {
   PictureOutcome,
@@ -45,7 +45,7 @@ export interface EstimatedAll {
 }
 
 export interface TimedSample {
-  readonly outcome: SampleOutcome;
+  readonly outcome: SampleAnswer;
   readonly wallSeconds: number;
 }
 
@@ -81,20 +81,20 @@ export async function followOnWorkers<Value>(
     simulateModule,
     { threads: jobs, plugins, sharesThreads: true },
   );
-  const outcomes = new Map<string, Promise<SampleOutcome>>();
+  const outcomes = new Map<string, Promise<SampleAnswer>>();
   let finished = 0;
   let resumed = 0;
-  const simulate = async (task: SampleTask, sample: string): Promise<SampleOutcome> => {
+  const simulate = async (task: SampleTask, sample: string): Promise<SampleAnswer> => {
     const known = journal?.find(key, sample);
     if (known !== undefined) resumed++;
     // A known sample is awaited too, so that it counts as planned before it counts as finished.
     const done = (await (known ??
       pool.run({ sample: task }, `the sample with seed ${task.scenario.seed}`).answer)) as TimedSample;
-    journal?.append(key, { ...done, sample });
+    if (done.outcome !== undefined) journal?.append(key, { ...done, sample });
     onProgress?.(++finished, outcomes.size);
     return done.outcome;
   };
-  const outcomeOf = (task: SampleTask): Promise<SampleOutcome> => {
+  const outcomeOf = (task: SampleTask): Promise<SampleAnswer> => {
     const sample = digestOf(task);
     const outcome = outcomes.get(sample) ?? simulate(task, sample);
     outcomes.set(sample, outcome);

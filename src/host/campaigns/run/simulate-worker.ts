@@ -9,7 +9,7 @@ import {
   runExperiment,
 } from '../../../simulation/causes/run-experiment.ts';
 import { runScenario } from '../../../simulation/run-scenario.ts';
-import { runSample, type SampleTask } from '../../../simulation/shortcuts/incidents/sample/run-sample.ts';
+import { type SampleTask, trySample } from '../../../simulation/shortcuts/incidents/sample/run-sample.ts';
 import {
   type PictureTask,
   simulatePicture,
@@ -75,7 +75,7 @@ serveTasks(
 /** A sample is short, so it is never stopped: its thread is ended. */
 function simulateSample(task: SampleTask): TimedSample {
   const begin = performance.now();
-  const outcome = runSample(task);
+  const outcome = trySample(task);
   return { outcome, wallSeconds: (performance.now() - begin) / 1000 };
 }
 

@@ -7,11 +7,13 @@ import { plannedChanges } from '../../../engine/service-runtime/planned-changes.
 import { whyAllIsSimulated } from '../../../scenario/fast-forward-eligibility.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { occurrencesOf } from '../../../scenario/simulated-seconds.ts';
+import { SAMPLE_EVENTS_LIMIT } from '../../../simulation/shortcuts/incidents/sample/run-sample.ts';
 
 /** In CPU-seconds. Most of a shorter pilot would be start-up and compilation. */
 const PILOT = 5;
 const LONG = 300;
 const SHORT = 60;
+const SILENT = 30;
 const HOURS = 3600;
 /** The notice is repeated if the estimate has changed by this factor. */
 const REVISED = 3;
@@ -70,6 +72,26 @@ export function watchEstimateTime(
     told = seconds;
     const time = isOpen ? 'may take hours' : `need at least ${roughTime(least)} of CPU time`;
     say(`the remaining samples ${time}`);
+  };
+}
+
+/** Tells the user once if no sample has ended for long, since a forecast needs finished ones. `restart` is for the end of each. */
+export function watchSilentSamples(
+  say: (notice: string) => void,
+  cpuSeconds: () => number = cpuSecondsOfProcess,
+): { restart(): void; end(): void } {
+  let since = cpuSeconds();
+  const timer = setInterval(() => {
+    if (cpuSeconds() - since < SILENT) return;
+    clearInterval(timer);
+    const limit = formatCount(SAMPLE_EVENTS_LIMIT);
+    say(`no sample has ended in ${SILENT} CPU-seconds. One may take up to ${limit} events, or several minutes`);
+  }, 1000).unref();
+  return {
+    restart() {
+      since = cpuSeconds();
+    },
+    end: () => clearInterval(timer),
   };
 }
 

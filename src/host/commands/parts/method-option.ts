@@ -21,7 +21,7 @@ import { sayAside } from '../../process/line-aside.ts';
 import { adjustHeapGrowth, tuneEngine } from '../../process/tune-engine.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { resumeHint } from './journal-notices.ts';
-import { watchEstimateTime } from './long-run-notice.ts';
+import { watchEstimateTime, watchSilentSamples } from './long-run-notice.ts';
 import { last } from './options.ts';
 import type { ProgressBar } from './progress.ts';
 
@@ -136,14 +136,19 @@ export async function estimateWithProgress(
     options.goal.onRound?.(estimations);
     forecast(estimations);
   };
+  const silence = watchSilentSamples(say);
   const { estimations, finished, resumed } = await estimateAll(scenarios, {
     ...options,
     goal: { ...options.goal, onRound },
     onProgress(done, planned) {
       adjustHeapGrowth();
+      silence.restart();
       showProgress(done, planned);
     },
-  }).finally(() => progress.end());
+  }).finally(() => {
+    silence.end();
+    progress.end();
+  });
   if (resumed > 0) say(`reused ${resumed} finished samples`);
   if (estimations === undefined)
     say(`interrupted after ${finished} samples${resumeHint(options.journal !== undefined)}`);

@@ -394,7 +394,7 @@ export class IncidentSearch {
       const tasks = step.value;
       const reused = tasks.map(reusable);
       const made = [...(yield tasks.filter((_, i) => reused[i] === undefined))];
-      this.spent += sumOf(made, ({ events }) => events + WORK.simulation);
+      this.spent += sumOf(made, (outcome) => (outcome?.events ?? 0) + WORK.simulation);
       this.reusedSamples += tasks.length - made.length;
       const outcomes = reused.map((outcome) => outcome ?? (made.shift() as SampleOutcome));
       for (const [i, task] of tasks.entries()) {

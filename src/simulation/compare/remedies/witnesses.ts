@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { endsByItself } from '../../shortcuts/incidents/sample/chain.ts';
-import { IncidentSampler, type Sampling } from '../../shortcuts/incidents/sample/incident-sampler.ts';
+import { IncidentSampler, type Sampling, unlessTooCostly } from '../../shortcuts/incidents/sample/incident-sampler.ts';
 import type { Estimation, FinishedSample } from '../../shortcuts/incidents/summarize/estimation.ts';
 
 /** The amount of a sample that each metric counts. Other metrics have no witnesses. */
@@ -46,6 +46,10 @@ export class GainWitnesses {
 
   /** Whether incidents that hit the service show that `whole` removes at least `shareMin` more of the loss than `reduced`. */
   *showGain(service: string, whole: Scenario, reduced: Scenario, shareMin: number): Sampling<boolean> {
+    return (yield* unlessTooCostly(this.compareLosses(service, whole, reduced, shareMin))) === true;
+  }
+
+  private *compareLosses(service: string, whole: Scenario, reduced: Scenario, shareMin: number): Sampling<boolean> {
     const own = this.incidents.filter(({ reference }) => reference.task.disturbed?.includes(service));
     // Both in shares of all loss of the unchanged scenario.
     let withPart = 0;

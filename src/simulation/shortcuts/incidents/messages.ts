@@ -22,6 +22,7 @@ export const obstacles = {
   crowded: (source: string) => `the system is seldom free of "${source}" and its after-effects`,
   unseenLoss: (service: string, key: string) =>
     `${key} of ${service} can lose requests in bursts that are too rare for samples${IN_FULL}`,
+  tooCostly: (limit: number) => `a sample needs more than ${formatCount(limit)} events`,
   slowStart: 'the system takes more than a day to reach its steady state',
   steadyRepairs: 'repair rules use their budget without a disturbance',
   noReturn: (incident: string) => `the system did not return to its steady state after a sample of "${incident}"`,
@@ -83,8 +84,10 @@ export const fullLoad = {
   sets: (owner: string, key: string) => `the effect of "${key}" on ${owner} depends on the number of requests`,
   repairs: 'the scenario sets repair and monitoring, so alerts that count requests can start repairs',
   arrivals: (client: string) => `the arrivals of ${client} cannot be thinned`,
+  fewCallers: (client: string) => `${client} would have too few callers`,
   fewRequests: (name: string) => `${name} would have too few requests`,
-  small: (service: string) => `${service} has too few keys, entries or places in its queue to be scaled down`,
+  small: (service: string) =>
+    `${service} has too few keys, entries, places in its queue or requests for each range to be scaled down`,
   kind: (service: string, kind: string) => `${service} is a ${kind}, which cannot be scaled down`,
   degrades: (incident: string) => `the cost of "${incident}" depends on the load`,
   nearLimit: (resource: string) => `the system comes near a limit: ${resource}`,

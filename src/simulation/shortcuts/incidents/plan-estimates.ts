@@ -22,8 +22,8 @@ import {
   type SampleSizes,
   wantedSizes,
 } from './sample/allocate.ts';
-import { IncidentSampler, type Sampling } from './sample/incident-sampler.ts';
-import { runSample } from './sample/run-sample.ts';
+import { IncidentSampler, type Sampling, unlessTooCostly } from './sample/incident-sampler.ts';
+import { trySample } from './sample/run-sample.ts';
 import { smallAsIn } from './sample/small-samples.ts';
 import { Estimation } from './summarize/estimation.ts';
 import { meanOf, sumOf } from './sums.ts';
@@ -60,7 +60,10 @@ const COSTLY = { events: 100_000, strata: 2 };
 const RUNS_MIN = 100;
 
 /** Several scenarios are variants of one. They have the same drawn runs, and strata with the same key get the same number of samples. */
-export function* planEstimates(scenarios: readonly Scenario[], goal: EstimateGoal): EstimatePlan {
+export const planEstimates = (scenarios: readonly Scenario[], goal: EstimateGoal): EstimatePlan =>
+  unlessTooCostly(estimateAll(scenarios, goal));
+
+function* estimateAll(scenarios: readonly Scenario[], goal: EstimateGoal): EstimatePlan {
   const refusal = scenarios.map(whyNoEpisodes).find(Boolean);
   if (refusal !== undefined) return { reason: refusal };
   const samplers = scenarios.map((scenario) => new IncidentSampler(scenario));
@@ -116,7 +119,10 @@ function* sampleToPrecision(samplers: readonly IncidentSampler[], goal: Estimate
  * that the baseline lacks get further samples. Returns why the method does not apply, if it does not. An estimate that is not
  * to be reported needs no `isChecked`.
  */
-export function* planEstimateLike(
+export const planEstimateLike = (...given: Parameters<typeof estimateLike>): Sampling<Estimation | Obstacle> =>
+  unlessTooCostly(estimateLike(...given));
+
+function* estimateLike(
   scenario: Scenario,
   baseline: Estimation,
   goal: EstimateGoal,
@@ -218,6 +224,6 @@ export function* inParallel<Value>(all: readonly Sampling<Value>[]): Sampling<Va
 /** Makes the runs of a plan one by one, in this thread. */
 export function followPlan<Value>(plan: Sampling<Value>): Value {
   let step = plan.next([]);
-  while (!step.done) step = plan.next(step.value.map(runSample));
+  while (!step.done) step = plan.next(step.value.map(trySample));
   return step.value;
 }

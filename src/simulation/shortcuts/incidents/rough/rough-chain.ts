@@ -19,7 +19,7 @@ import { endOf } from '../count/episodes.ts';
 import { RecoveryTimes, repairMemory } from '../count/recovery-times.ts';
 import { obstacles } from '../messages.ts';
 import type { DrawnSample } from '../sample/draw-sample.ts';
-import { IncidentSampler, type Sampling } from '../sample/incident-sampler.ts';
+import { IncidentSampler, type Sampling, unlessTooCostly } from '../sample/incident-sampler.ts';
 import type { Estimation, FinishedSample } from '../summarize/estimation.ts';
 import { type FinishedPhase, type PlannedPhase, planRoughPhases } from './rough-phases.ts';
 
@@ -31,7 +31,10 @@ const LONGER = { factor: 12, times: 2 };
 const DRAWN = { disturbances: 20_000, runs: 1000 };
 
 /** Returns an obstacle if the scenario or its samples contradict the assumption. */
-export function* planRoughChain(scenario: Scenario, forcesTriggers: boolean): Sampling<Estimation | Obstacle> {
+export const planRoughChain = (scenario: Scenario, forcesTriggers: boolean): Sampling<Estimation | Obstacle> =>
+  unlessTooCostly(estimateByChains(scenario, forcesTriggers));
+
+function* estimateByChains(scenario: Scenario, forcesTriggers: boolean): Sampling<Estimation | Obstacle> {
   const refusal = whyNoChain(scenario);
   if (refusal !== undefined) return { reason: refusal };
   const sampler = yield* roughSampler(scenario, forcesTriggers);

@@ -2,6 +2,7 @@
 
 import { murmur3 } from '../../../../core/hash.ts';
 import { type Micros, toSeconds } from '../../../../core/time.ts';
+import type { Obstacle } from '../../../../engine/measure/estimate-result.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import { areMissesSlow } from '../../fast-forward/slow-requests.ts';
 import { type Schedule, scheduleOf } from '../../fault-schedule/schedule.ts';
@@ -13,7 +14,7 @@ import { meanRatesOf } from '../count/mean-rates.ts';
 import { mergeOverlaps } from '../count/merge-overlaps.ts';
 import { RecoveryTimes } from '../count/recovery-times.ts';
 import { Stratifier, type StratumLabel } from '../count/stratify.ts';
-import { fullLoad, names } from '../messages.ts';
+import { fullLoad, names, obstacles } from '../messages.ts';
 import { Estimation, type FinishedSample, type Stratum } from '../summarize/estimation.ts';
 import { meanOf, sumOf } from '../sums.ts';
 import { fullLoadKey, type SampleSizes } from './allocate.ts';
@@ -21,7 +22,13 @@ import { placePhases } from './chain.ts';
 import { type DrawnSample, drawCandidates, drawSteady } from './draw-sample.ts';
 import { historyOf } from './history.ts';
 import { type Failing, loadShareOf, reducibleShare, whyFullLoad } from './reduce-load.ts';
-import type { SampleOutcome, SampleTask } from './run-sample.ts';
+import {
+  SAMPLE_EVENTS_LIMIT,
+  type SampleAnswer,
+  type SampleOutcome,
+  type SampleTask,
+  SampleTooCostly,
+} from './run-sample.ts';
 import { hasCaches } from './sample-load.ts';
 import {
   chainTask,
@@ -37,7 +44,17 @@ import { smallKey } from './small-samples.ts';
 import type { UsualLevels } from './watch-recovery.ts';
 
 /** A step of a plan: it hands out runs, takes their outcomes, and returns a value. */
-export type Sampling<Value> = Generator<readonly SampleTask[], Value, readonly SampleOutcome[]>;
+export type Sampling<Value> = Generator<readonly SampleTask[], Value, readonly SampleAnswer[]>;
+
+/** The value of a step, or the obstacle that one of its samples was given up. */
+export function* unlessTooCostly<Value>(step: Sampling<Value>): Sampling<Value | Obstacle> {
+  try {
+    return yield* step;
+  } catch (error) {
+    if (error instanceof SampleTooCostly) return { reason: obstacles.tooCostly(SAMPLE_EVENTS_LIMIT) };
+    throw error;
+  }
+}
 
 /** The first samples of steady time: of each of several levels, of a single level, and of any level of a busy system. */
 const STEADY_PILOT = { ofSeveral: 2, ofOne: 4, ifBusy: 1 };
@@ -114,9 +131,11 @@ export class IncidentSampler {
     return new EpisodeCounts(this.schedule, this.scenario.duration, this.times, this.stratifier);
   }
 
+  /** Throws SampleTooCostly. */
   *run(tasks: readonly SampleTask[]): Sampling<readonly SampleOutcome[]> {
     const outcomes =
       tasks.length === 0 ? [] : yield tasks.map((task) => (this.isRough ? { ...task, isRough: true } : task));
+    if (!outcomes.every((outcome) => outcome !== undefined)) throw new SampleTooCostly();
     this.events += sumOf(outcomes, ({ events }) => events);
     // A sample that was cut short is made again, unless the answer is to be rough.
     this.outcomes.push(...outcomes.filter(({ isCut, phases }) => this.isRough || phases !== undefined || !isCut));

@@ -51,8 +51,10 @@ export interface SampleTask {
   readonly phases?: readonly MeasuredPhase[];
   /** How often it may be repeated with a longer time after its episode. Default: see `LONGER`. */
   readonly repeatsMax?: number;
-  /** A run that needs more events is cut short. Absent: no limit. */
+  /** A run that needs more events is cut short. */
   readonly eventsMax?: number;
+  /** A sample that needs more events is given up, even before it has measured anything. Default: `SAMPLE_EVENTS_LIMIT`. */
+  readonly eventsLimit?: number;
   /** See `SampleOptions`. */
   readonly isRough?: boolean;
 }
@@ -118,18 +120,38 @@ const LONGER = { factor: 6, times: 4 };
 /** A sample is not cut short before this time of its first incident has passed. */
 const BEFORE_CUT: Micros = MINUTE;
 
+/** About five CPU-minutes. */
+export const SAMPLE_EVENTS_LIMIT = 100_000_000;
+
+/** A sample has exceeded its `eventsLimit`. */
+export class SampleTooCostly extends Error {}
+
+/** Undefined if the sample was given up. */
+export type SampleAnswer = SampleOutcome | undefined;
+
+export function trySample(task: SampleTask): SampleAnswer {
+  try {
+    return runSample(task);
+  } catch (error) {
+    if (error instanceof SampleTooCostly) return undefined;
+    throw error;
+  }
+}
+
+/** Throws SampleTooCostly. */
 export function runSample(task: SampleTask): SampleOutcome {
-  const { eventsMax = Infinity, repeatsMax = LONGER.times } = task;
+  const { eventsMax = Infinity, eventsLimit = SAMPLE_EVENTS_LIMIT, repeatsMax = LONGER.times } = task;
   let tail = task.scenario.duration - task.end;
   let events = 0;
   for (let attempts = 0; ; attempts++) {
-    const made = attempt(lastingUntil(task, Math.min(task.horizon, task.end + tail)), eventsMax - events);
+    const longer = lastingUntil(task, Math.min(task.horizon, task.end + tail));
+    const made = attempt({ ...longer, eventsLimit: eventsLimit - events }, eventsMax - events);
     if ('cutAt' in made) return cutShort(task, made.cutAt, events + made.events);
     const { outcome, isStuck } = made;
     events += outcome.events;
     if (outcome.nearLimit !== undefined) return { ...outcome, events };
     if (!outcome.hasReturned && task.calm !== undefined && task.phases === undefined) {
-      const waited = runSample({ ...waiting(task), eventsMax: eventsMax - events });
+      const waited = runSample({ ...waiting(task), eventsMax: eventsMax - events, eventsLimit: eventsLimit - events });
       return { ...waited, events: events + waited.events, hasWaited: true };
     }
     const isLast = tail === 0 || attempts === repeatsMax;
@@ -182,7 +204,7 @@ interface Attempt extends MeasuredSample, Pick<RunResult, 'overview'> {}
 type CutAttempt = { readonly cutAt: Micros; readonly events: number };
 
 function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false): Attempt | CutAttempt {
-  const { scenario, isRough, phases = [] } = task;
+  const { scenario, isRough, phases = [], eventsLimit = SAMPLE_EVENTS_LIMIT } = task;
   const parts = [task, ...phases.map(({ until, ...phase }) => ({ ...lastingUntil(task, until), ...phase }))];
   const snapshots = new Snapshots(parts.flatMap((part) => timesOf(part).looks));
   let meters: SampleMeter[] = [];
@@ -190,8 +212,10 @@ function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false):
   let nearLimit: (() => string | undefined) | undefined;
   // Cutting a check short repeats nearly all of it. In its second half, it is likely to end with fewer events than that.
   const limit = (): number => (isCheck(task) && 2 * kernel.now > task.start + scenario.duration ? 2 : 1) * eventsMax;
-  const mayGoOn = (): boolean =>
-    kernel.events <= limit() || kernel.now < task.start + BEFORE_CUT || kernel.now >= scenario.duration;
+  const mayGoOn = (): boolean => {
+    if (kernel.events > eventsLimit) throw new SampleTooCostly();
+    return kernel.events <= limit() || kernel.now < task.start + BEFORE_CUT || kernel.now >= scenario.duration;
+  };
   const result = runScenario(scenario, scenario.seed, {
     skip: (isRough ? whyEveryRequest(scenario) : whyNoFastForward(scenario)) === undefined,
     fastForward: scenario.fastForward ?? 'always',
@@ -212,7 +236,7 @@ function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false):
       },
     },
     overview: keepsOverview,
-    onProgress: eventsMax < Infinity ? mayGoOn : undefined,
+    onProgress: mayGoOn,
     watch(trace, own) {
       kernel = own;
       meters = parts.map((part) => watchSample(trace, part, part !== task));

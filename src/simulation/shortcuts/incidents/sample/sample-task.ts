@@ -17,7 +17,7 @@ import { exposuresOf } from './exposures.ts';
 import { historyOf } from './history.ts';
 import { reducibleShare } from './reduce-load.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
-import { fullLoadOf, hasCaches, withSampleLoad } from './sample-load.ts';
+import { fullLoadOf, hasCaches, scalesOf, withSampleLoad } from './sample-load.ts';
 import type { UsualLevels } from './watch-recovery.ts';
 
 export interface SampleSetting {
@@ -114,17 +114,10 @@ function runOf(
   seed: number,
   loadShare: number,
 ): Pick<SampleTask, 'scenario' | 'loadShare' | 'scales' | 'fullLoad'> {
-  const scales = short.clients.map((client, i) => {
-    const original = long.clients[i];
-    return [
-      client.name,
-      client.kind === 'probe' && original.kind === 'probe' ? client.every / original.every : 1 / loadShare,
-    ];
-  });
   return {
     scenario: { ...short, name: '', description: '', sha256: '', seed },
     loadShare,
-    scales: Object.fromEntries(scales),
+    scales: scalesOf(short, long, loadShare),
     ...(loadShare < 1 && { fullLoad: fullLoadOf(short, long, loadShare) }),
   };
 }
