@@ -26,7 +26,7 @@ const RUNS = { min: 4, max: 16, rate: 40_000 };
 const SCALE = { name: 'real rates', durationSeconds: 365 * 86_400, gapSeconds: 30 * 86_400, faultSeconds: 30 } as const;
 
 /** A pool whose cores have that utilization if it gets `rate` requests a second. */
-const pool = (instances: number, utilization: number, rate: number): Mapping => ({
+export const pool = (instances: number, utilization: number, rate: number): Mapping => ({
   kind: 'pool',
   instances,
   serviceTime: { exponential: `${Math.round((1e6 * utilization * instances * CORES) / rate)}us` },
@@ -35,11 +35,15 @@ const pool = (instances: number, utilization: number, rate: number): Mapping => 
   healthChecks: { every: '2s' },
 });
 
-interface Pattern {
+export interface Pattern {
   readonly topology?: Mapping;
   readonly services: Mapping;
   readonly client?: Mapping;
+  /** Default: Poisson arrivals. */
+  readonly users?: Mapping;
   readonly fault: Mapping;
+  /** Default: 5s. */
+  readonly warmup?: string;
 }
 
 /** `load`: the utilization of what takes over the load during the incident. Requests go to `api`. */
@@ -88,25 +92,35 @@ export function realRateScenario(number: number): RealRateScenario {
   const turn = Math.floor(index / RATES.length);
   const [pattern, create] = Object.entries(PATTERNS)[turn];
   const load = (index + turn) % 2 === 0 ? 1.5 : 0.5;
-  const { topology = { zones: ['a', 'b'] }, services, client, fault } = create(load, rate);
-  const name = `${number}: ${pattern} at ${rate}/s, ${load > 1 ? 'overloaded' : 'with room'}`;
+  const title = `${pattern} at ${rate}/s, ${load > 1 ? 'overloaded' : 'with room'}`;
+  return yearWithOneFault(number, title, rate, create(load, rate), SCALE.faultSeconds);
+}
+
+export function yearWithOneFault(
+  number: number,
+  title: string,
+  rate: number,
+  { topology = { zones: ['a', 'b'] }, services, client, users, fault, warmup = '5s' }: Pattern,
+  faultSeconds: number,
+): RealRateScenario {
+  const name = `${number}: ${title}`;
   const calls = { target: 'api', timeout: '1s', retry: 'none', ...client };
   const clients = {
-    users: { ...calls, arrivals: { poisson: `${rate}/s` } },
+    users: { ...calls, ...(users ?? { arrivals: { poisson: `${rate}/s` } }) },
     probes: { ...calls, kind: 'probe', every: '1s', keys: undefined },
   };
-  const file = { name, seed: number, duration: '1y', warmup: '5s', topology, services, clients };
+  const file = { name, seed: number, duration: '1y', warmup, topology, services, clients };
   const withFault = (timing: Mapping): Mapping => ({
     ...file,
-    faults: [{ ...fault, ...timing, for: seconds(SCALE.faultSeconds) }],
+    faults: [{ ...fault, ...timing, for: seconds(faultSeconds) }],
   });
   const length = Math.min(RUNS.max, Math.max(RUNS.min, Math.round(RUNS.rate / rate)));
   const incidents = Array.from({ length }, (_, i) => {
     const at = 1 + (2 * (i + 0.5)) / length;
-    return { ...withFault({ at: seconds(at) }), duration: seconds(at + 2 * SCALE.faultSeconds) };
+    return { ...withFault({ at: seconds(at) }), duration: seconds(at + 2 * faultSeconds) };
   });
   const year = withFault({ every: { exponential: seconds(SCALE.gapSeconds) } });
-  return { number, name, scale: { ...SCALE, requestSeconds: 1 / rate }, year, incidents };
+  return { number, name, scale: { ...SCALE, faultSeconds, requestSeconds: 1 / rate }, year, incidents };
 }
 
 export const realRateSource = (file: Mapping): ScenarioSource => ({
