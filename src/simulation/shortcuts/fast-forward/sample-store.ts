@@ -28,9 +28,11 @@ export class SampleStore {
     return best;
   }
 
-  /** The sample with the most requests. */
+  /** The sample with the most requests, of those with at least half the highest load. */
   largest(): RegimeSample | undefined {
-    return [...this.byRegime.values()].flat().sort((a, b) => b.clients.requests - a.clients.requests)[0];
+    const all = [...this.byRegime.values()].flat();
+    const highest = Math.max(...all.map(({ rate }) => rate));
+    return all.filter(({ rate }) => 2 * rate >= highest).sort((a, b) => b.clients.requests - a.clients.requests)[0];
   }
 
   /** The sample that the window is to join, which may be new. */

@@ -43,6 +43,8 @@ export interface SampleTask {
   /** The share of the load that the scenario has, and by client, the requests that each of its own stands for. */
   readonly loadShare: number;
   readonly scales: Readonly<Record<string, number>>;
+  /** Its history has a part of the load until then, and those requests do not count as simulated. */
+  readonly thinnedUntil?: Micros;
   /** Present if it has a part of the load. */
   readonly fullLoad?: FullLoad;
   /** See `meanRatesOf`. Absent: all requests are counted. */

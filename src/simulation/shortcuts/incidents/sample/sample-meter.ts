@@ -57,7 +57,7 @@ export type SampleMeter = (result: RunResult, snapshots: Snapshots) => MeasuredS
 /** Call it before the run, and the returned function after it. */
 export function watchSample(trace: Trace, task: SampleTask, isPhase: boolean): SampleMeter {
   const { measured, lastQuarter, before, tail } = windowsOf(task);
-  const run = { from: isPhase ? before.from : 0, to: task.scenario.duration };
+  const run = { from: isPhase ? before.from : (task.thinnedUntil ?? 0), to: task.scenario.duration };
   const counts = watchWindows(trace, [run, measured, lastQuarter, before, ...tail]);
   const activity = watchActivity(trace, task);
   return (result, snapshots) => measure(task, isPhase, counts(), activity, result, snapshots);

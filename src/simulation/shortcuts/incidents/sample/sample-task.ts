@@ -17,7 +17,7 @@ import { exposuresOf } from './exposures.ts';
 import { historyOf } from './history.ts';
 import { reducibleShare } from './reduce-load.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
-import { fullLoadOf, hasCaches, scalesOf, withSampleLoad } from './sample-load.ts';
+import { fullLoadOf, hasCaches, scalesOf, withSampleLoad, withShareUntil } from './sample-load.ts';
 import type { UsualLevels } from './watch-recovery.ts';
 
 export interface SampleSetting {
@@ -131,8 +131,13 @@ export function steadyTask(setting: SampleSetting, drawn: DrawnSample, isLater: 
   const end = from - shift + lengths.steady;
   const short = schedule.excerpt(history, end, { shift, isStart: false, isPrinted: false });
   const isBusy = reducibleShare(scenario) < 1;
+  const loaded = withSampleLoad(short, scenario, 1, history, true);
+  const thinsHistory = history.length > 0 && isBusy && memoryOf(scenario) === 0 && !hasCaches(scenario);
+  const thinnedUntil = from - shift - lengths.tail / 2;
+  const run = thinsHistory ? withShareUntil(loaded, reducibleShare(scenario), thinnedUntil) : loaded;
   const task = {
-    ...runOf(withSampleLoad(short, scenario, 1, history, true), scenario, drawn.seed, 1),
+    ...runOf(run, scenario, drawn.seed, 1),
+    ...(thinsHistory && { thinnedUntil }),
     rates: setting.rates,
     start: from - shift,
     end,
