@@ -9,6 +9,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { balancingAlgorithms } from '../../dist/algorithms/balancing/registry.js';
 import { ROOT } from './baseline.mjs';
 import { compareHunts, SAMPLE } from './cases/find-bugs.mjs';
 import { LOGS } from './cases/linearizability.mjs';
@@ -84,7 +85,7 @@ function ordinaryYears(quick) {
   return {
     ...WHOLE_COMMANDS,
     title: SECTIONS.years,
-    rows: [commandRow('run', 'shop.yaml', 'scenarios/shop.yaml'), ...(quick ? [] : years)],
+    rows: [commandRow('run', 'shop.yaml', 'scenarios/shop.yaml'), ...(quick ? [] : [...years, ...loopRows])],
     alone: false,
     relative({ seconds }, { result, before }) {
       const unit = (before ?? result).seconds;
@@ -92,6 +93,29 @@ function ordinaryYears(quick) {
     },
   };
 }
+
+/** Work that is measured beside the years, in the same unit. */
+const loopRows = [
+  {
+    group: 'library',
+    subject: '100 small calls of run()',
+    case: 'small-calls',
+    parameters: { calls: 100, warm: false, repeats: 1 },
+  },
+  commandRow('growth', 'ring-hash, 200 callers and servers', `${SCENARIOS}/two-tiers.yaml`, {
+    words: ['--no-report', '--cause-budget', '0'],
+  }),
+].map((row) => ({ ...row, group: 'run', unpaired: true }));
+
+/** Every balancer, with ten times the callers, servers, requests and crashes. */
+const balancerRows = [...balancingAlgorithms.keys()].flatMap((balancer) =>
+  [20, 200].map((servers) => ({
+    group: balancer,
+    subject: `${servers} callers and servers`,
+    case: 'balancer-growth',
+    parameters: { balancer, servers, repeats: 1 },
+  })),
+);
 
 /** `simpy`: its version. Without it, whole rows are skipped. */
 function peers(share, simpy) {
@@ -507,6 +531,13 @@ export function cases(quick) {
       rate: ({ seconds, events, runs }) =>
         `${((1e6 * seconds) / events).toFixed(1)} µs a step, ${Math.round(events / runs)} steps a run`,
       alone: true,
+    },
+    {
+      title: 'Balancers',
+      rows: balancerRows,
+      rate: ({ seconds }) => `${seconds.toFixed(2)} s`,
+      speed: ({ seconds }) => 1 / seconds,
+      relative: ({ seconds }, { result }) => `${(seconds / result.seconds).toFixed(1)} × the time`,
     },
     { title: 'Async code', rows: asyncRaftRows, rate: WHOLE_COMMANDS.rate },
     peers(share, simpy),

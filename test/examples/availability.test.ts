@@ -1,1 +1,2 @@
 import '../../examples/availability/availability.test.ts';
+import '../../examples/availability/smallest-fault.test.ts';
