@@ -77,6 +77,11 @@ const EXCEPTIONS: Record<string, Case & { readonly reason: string }> = {
     ...ofPool((rate) => ({ arrivals: { 'on-off': { rate: `${rate}/s`, on: '1h', off: '1h' } } })),
     reason: 'the arrivals of users cannot be thinned',
   },
+  'closed loop at a store': {
+    services: { front: store('raft') },
+    users: (rate) => ({ concurrency: 2 * rate, think: '2s' }),
+    reason: 'closed',
+  },
   'few callers': { ...ofPool((rate) => ({ concurrency: 30, think: `${30_000 / rate}ms` })), reason: 'too few callers' },
 };
 
