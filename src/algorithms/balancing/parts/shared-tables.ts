@@ -25,7 +25,7 @@ export function sharedTables<Table>(build: BuildTable<Table>): BuildTable<Table>
     const [built] =
       at >= 0
         ? kept.splice(at, 1)
-        : [{ backends: backends.map((each) => ({ ...each })), size, salt, table: build(backends, size, salt) }];
+        : [{ table: build(backends, size, salt), backends: backends.map((each) => ({ ...each })), size, salt }];
     if (kept.unshift(built) > KEPT) kept.pop();
     return built.table;
   };
