@@ -7,6 +7,7 @@ import { renegingShare } from '../../../../src/service-kinds/pool/reneging-share
 import { scheduleOf } from '../../../../src/simulation/shortcuts/fault-schedule/schedule.ts';
 import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { runSample } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
+import { simulatePicture } from '../../../../src/simulation/shortcuts/incidents/summarize/picture-estimate.ts';
 import { estimate, PROBES, pilot, reasonOf, resultOf, sampleOf, samplerOf, system, WEB } from './estimated.ts';
 
 const HOUR = 3_600_000_000;
@@ -172,4 +173,22 @@ it('steady time is sampled until it shows the errors that three attempts leave',
     typeof estimate
   >;
   expect(estimation.sumOver(estimation.steady, 'lost')).toBeGreaterThan(0);
+});
+
+it('the quiet day of an autoscaled pool has no peak in the microseconds between two changes of its servers', () => {
+  const web = {
+    kind: 'pool',
+    instances: 10,
+    serviceTime: { exponential: '10ms' },
+    healthChecks: { every: '2s', unhealthyAfter: 3 },
+    autoscaler: { horizontal: { cpu: '50%' } },
+    scaling: { min: 6, max: 24 },
+  };
+  const clients = users({ diurnal: { low: '1100/s', high: '2700/s' } });
+  const topology = { zones: ['a', 'b', 'c'] };
+  const more = { duration: '1d', warmup: undefined, controlPlane: undefined, faults: [] };
+  const day = system({ ...more, topology, services: { web }, clients });
+  const [peak] = simulatePicture({ day, bootsIdle: false }).peakLoad?.web ?? [];
+  expect(peak.endSeconds - peak.startSeconds).toBeGreaterThan(60);
+  expect(peak.mean).toBeLessThan(0.7);
 });

@@ -34,7 +34,7 @@ function bestCandidate(
       server = each;
       use = own;
     }
-    if (server < 0) continue;
+    if (server < 0 || sums.isOverbooked(server, range)) continue;
     const certain = Math.min(1, use) * (1 - deviations * Math.sqrt(REQUEST_VARIANCE / sums.samples(server, range)));
     const score = certain > 0 ? certain : amounts.over(server, range) / total - 1;
     if (best === undefined || score > best.score) best = { period, server, score };

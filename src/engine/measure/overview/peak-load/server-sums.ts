@@ -83,6 +83,9 @@ export interface ResourceSums extends PeakResource {
   readonly amounts: RunningTotals;
 }
 
+/** The estimate for a saturated server may exceed its cores a little. */
+const OVERBOOKED = 1.1;
+
 export class ServerSums {
   readonly log: UseLog;
   /** The number of servers, which is also the row of all of them. */
@@ -143,11 +146,20 @@ export class ServerSums {
 
   /** The mean number of requests that waited at a server. */
   waiting(server: number, range: SegmentRange): number {
+    return this.counted('waited', server, range) / this.length(range);
+  }
+
+  /** Extrapolated work is booked in portions, so a short period can get more than its cores could do. Its use is then unknown. */
+  isOverbooked(server: number, range: SegmentRange): boolean {
+    return this.counted('busy', server, range) > OVERBOOKED * this.counted('available', server, range);
+  }
+
+  private counted(total: Total, server: number, range: SegmentRange): number {
     const { segments, columns, totals } = this.log;
-    const at = server * columns + totals.indexOf('waited');
-    let waited = 0;
-    for (let k = range.from; k < range.to; k++) waited += segments[k].values[at];
-    return waited / this.length(range);
+    const at = server * columns + totals.indexOf(total);
+    let sum = 0;
+    for (let k = range.from; k < range.to; k++) sum += segments[k].values[at];
+    return sum;
   }
 
   /** The mean while the server was ready; 0 if it never was. */
