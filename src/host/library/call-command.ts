@@ -80,9 +80,11 @@ async function inChildProcess(request: CallRequest, listeners: Listeners, mayReu
   const { child } = taken;
   // A message fails only if the process has ended, which is reported below.
   const send = (message: CallRequest | 'stop'): void => void child.send(message, () => {});
-  let isStopped = false;
+  let state: 'working' | 'stopped' | 'over' = 'working';
+  // An async listener can fail after the call, when the process works for another.
   const stop = (): void => {
-    isStopped = true;
+    if (state !== 'working') return;
+    state = 'stopped';
     send('stop');
   };
   const thrown: unknown[] = [];
@@ -116,8 +118,9 @@ async function inChildProcess(request: CallRequest, listeners: Listeners, mayReu
   const end = await ended;
   signal?.removeEventListener('abort', stop);
   child.removeAllListeners('message').removeAllListeners('close');
-  if (end === undefined && !isStopped) keepProcess(taken);
+  if (end === undefined && state === 'working') keepProcess(taken);
   else endProcess(child);
+  state = 'over';
 
   if (thrown.length > 0) throw thrown[0];
   if (last?.kind === 'answer') return last.answer;

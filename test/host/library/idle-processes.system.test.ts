@@ -83,6 +83,18 @@ it('repeats a call whose idle process has just been killed', () => {
   expect(value[1]).toEqual(value[0]);
 });
 
+it('does not stop a call because a listener of an earlier one fails late', () => {
+  const { value, pids } = caller(`
+    let fail;
+    const late = new Promise((_, reject) => (fail = reject));
+    const first = await run('a.yaml', { ...quick, onProgress: () => late });
+    const second = run('a.yaml', quick);
+    setImmediate(fail);
+    print([first, await second]);`);
+  expect(pids).toHaveLength(1);
+  expect(value[1]).toEqual(value[0]);
+});
+
 it('lets the caller end while a process is idle, and leaves none behind', async () => {
   const ends = caller(`
     await run('a.yaml', quick);
