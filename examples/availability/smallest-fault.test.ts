@@ -7,7 +7,7 @@ const SERVERS = 4;
 
 const faults = fc.record({ server: fc.integer({ min: 1, max: SERVERS }), seconds: fc.integer({ min: 1, max: 40 }) });
 
-/** Without health checks, a crashed server loses a quarter of the requests for as long as it is down. */
+/** Without health checks, a crashed server loses a quarter of the requests until it has restarted, which takes a second. */
 async function meetsObjective({ server, seconds }: { server: number; seconds: number }): Promise<boolean> {
   const { findings } = await run(
     {
@@ -28,6 +28,6 @@ async function meetsObjective({ server, seconds }: { server: number; seconds: nu
 
 it('finds the smallest fault that breaks the objective', { timeout: 120_000 }, async () => {
   const { counterexample } = await fc.check(fc.asyncProperty(faults, meetsObjective), { seed: 1 });
-  // The objective allows 4 % of a minute, or 2.4 s. A quarter of 10 s is more.
-  expect(counterexample).toEqual([{ server: 1, seconds: 10 }]);
+  // The objective allows 4 % of a minute, or 2.4 s. A quarter of 9 s and the restart is 2.5 s.
+  expect(counterexample).toEqual([{ server: 1, seconds: 9 }]);
 });

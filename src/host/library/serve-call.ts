@@ -49,13 +49,13 @@ async function serveCompare({ file, flags }: CallRequest, caller: CommandCaller)
   return { exit, json };
 }
 
-export interface CallEnd {
+export interface ServedCall {
   readonly exit: ExitCode;
   /** It has answered, and has left nothing in the process that a later call would notice. */
   readonly isReusable?: boolean;
 }
 
-export async function serveCall(request: CallRequest, signal: CommandCaller['signal']): Promise<CallEnd> {
+export async function serveCall(request: CallRequest, signal: CommandCaller['signal']): Promise<ServedCall> {
   const { command, file, text, flags } = request;
   // Reports and locks name the command that repeats the call.
   process.argv = [...process.argv.slice(0, 2), command, text === undefined ? asPath(file) : '-', ...flagWords(flags)];

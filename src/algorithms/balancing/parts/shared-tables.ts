@@ -16,7 +16,7 @@ interface Built<Table> {
 const areAlike = (a: readonly Backend[], b: readonly Backend[]): boolean =>
   a.length === b.length && a.every(({ name, weight }, i) => name === b[i].name && weight === b[i].weight);
 
-/** `build` may read only the names and weights. Nobody may change its tables. */
+/** `build` may read only the names and weights. Callers must not change its tables. */
 export function sharedTables<Table>(build: BuildTable<Table>): BuildTable<Table> {
   /** The last one used is first. */
   const kept: Built<Table>[] = [];
