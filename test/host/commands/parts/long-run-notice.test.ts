@@ -1,5 +1,9 @@
-import { describe, expect, it } from 'vitest';
-import { watchEstimateTime, watchRunTime } from '../../../../src/host/commands/parts/long-run-notice.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import {
+  watchEstimateTime,
+  watchRunTime,
+  watchSilentSamples,
+} from '../../../../src/host/commands/parts/long-run-notice.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../../../src/scenario/scenario.ts';
 
@@ -89,4 +93,28 @@ it('an estimate has a forecast only from finished work, and promises no answer',
     'the remaining samples may take hours',
     'the remaining samples need at least 6 h of CPU time',
   ]);
+});
+
+it('an estimate says once that no sample has ended for long, and not while samples end', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const said: string[] = [];
+  let cpuSeconds = 0;
+  const silence = watchSilentSamples(
+    (text) => said.push(text),
+    () => cpuSeconds,
+  );
+  const work = (seconds: number) => {
+    cpuSeconds += seconds;
+    vi.advanceTimersByTime(1000 * seconds);
+  };
+  for (let sample = 0; sample < 3; sample++) {
+    work(20);
+    silence.restart();
+  }
+  expect(said).toEqual([]);
+  work(31);
+  work(31);
+  expect(said).toEqual([expect.stringMatching(/^no sample has ended in 30 CPU-seconds/)]);
+  silence.end();
 });
