@@ -13,7 +13,7 @@ import { estimate, reasonOf, sampleOf, samplerOf, samplesIn, system } from './es
 
 const RATE = 300;
 /** Each of these takes half a minute, or is much like another. */
-const SLOW = /^(quorum|epaxos|craq|multi-paxos)/;
+const SLOW = /^(quorum|epaxos|craq|multi-paxos|closed loop at a store)/;
 const POOL = { kind: 'pool', instances: 6, serviceTime: { exponential: '1ms' }, concurrency: 100 };
 const BALANCER = { kind: 'load-balancer', instances: 2, target: 'web' };
 const store = (replication: string, more = {}) => ({ kind: 'replicated-store', instances: 3, replication, ...more });
@@ -49,6 +49,10 @@ const CASES: Record<string, Case> = {
   'constant arrivals': ofPool((rate) => ({ arrivals: { constant: `${rate}/s` } })),
   'diurnal arrivals': ofPool((rate) => ({ arrivals: { diurnal: { low: `${rate / 2}/s`, high: `${1.5 * rate}/s` } } })),
   'closed loop': ofPool((rate) => ({ concurrency: 2 * rate, think: { exponential: '2s' } })),
+  'closed loop at a store': {
+    services: { front: store('raft') },
+    users: (rate) => ({ concurrency: 2 * rate, think: '2s' }),
+  },
 };
 
 const EXCEPTIONS: Record<string, Case & { readonly reason: string }> = {
@@ -76,11 +80,6 @@ const EXCEPTIONS: Record<string, Case & { readonly reason: string }> = {
   bursts: {
     ...ofPool((rate) => ({ arrivals: { 'on-off': { rate: `${rate}/s`, on: '1h', off: '1h' } } })),
     reason: 'the arrivals of users cannot be thinned',
-  },
-  'closed loop at a store': {
-    services: { front: store('raft') },
-    users: (rate) => ({ concurrency: 2 * rate, think: '2s' }),
-    reason: 'closed',
   },
   'few callers': { ...ofPool((rate) => ({ concurrency: 30, think: `${30_000 / rate}ms` })), reason: 'too few callers' },
 };
