@@ -8,12 +8,18 @@ import { compileExample } from '../compile-example.mjs';
 import { seconds } from '../seconds.mjs';
 
 export async function run({ root = ROOT, example, exported, runs }) {
-  const load = (path) => import(pathToFileURL(join(root, path)).href);
+  const urlOf = (path) => pathToFileURL(join(root, path));
+  const load = (path) => import(urlOf(path).href);
+  // A node must come from the same copy of the library as the search, since they share symbols. The example imports the bundle.
+  const asyncRaft = async () => ({
+    ...(await load('examples/async/raft.mjs')).raft,
+    create: await (await load('dist/testing/index.js')).asyncNode(urlOf('examples/async/raft-node.mjs')),
+  });
   const folder = mkdtempSync(join(tmpdir(), 'fivenines-bench-'));
   try {
     const system = example
-      ? (await import(await compileExample(root, example, folder)))[exported]()
-      : (await load('examples/async/raft.mjs')).raft;
+      ? (await import(await compileExample(root, example, folder, 'dist/index.js')))[exported]()
+      : await asyncRaft();
     const { ChunkSearch } = await load('dist/search/protocols/search/search-chunk.js');
     const search = new ChunkSearch(system, { seed: 1 }, 0);
     const advance = (count) => {
