@@ -104,7 +104,8 @@ export function classNotes(estimate: IncidentEstimate, medium: Medium): string[]
       `Incidents were counted in the schedules of ${medium.count(schedules.runs)} runs; ${schedules.unsampledShare > 0 ? shareText(schedules.unsampledShare) : 'none'} of them are overlaps of a kind that has no sample.`,
     unmeasured >= 0.001 &&
       `Rarer overlaps and rare failures add at most ${formatMeasuredTime(unmeasured)} a year, which the interval includes.`,
-    reduced > 0 && `${reduced} classes were simulated with a part of the load, since they stay far from saturation.`,
+    reduced === 1 && 'One class was simulated with a part of the load, since it stays far from saturation.',
+    reduced > 1 && `${reduced} classes were simulated with a part of the load, since they stay far from saturation.`,
     measure === 'requests' && 'Without a probe, downtime is the time in which as many requests are made as were lost.',
     medium.isPage &&
       classes.some(({ order }) => order > 1) &&

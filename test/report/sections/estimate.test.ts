@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { classTable, shareText } from '../../../src/report/sections/estimate.ts';
+import { classNotes, classTable, shareText } from '../../../src/report/sections/estimate.ts';
 import { TERMINAL } from '../../../src/report/table.ts';
 
 it('shows a stored estimate of version 0.3.0 without its negative overlap, and with a row for steady time', () => {
@@ -24,4 +24,13 @@ it('shows a stored estimate of version 0.3.0 without its negative overlap, and w
 
 it('rounds away the error of a sum of shares', () => {
   expect([1 - Number.EPSILON / 2, 0.0004].map(shareText)).toEqual(['100 %', '< 0.1 %']);
+});
+
+it.each([
+  [1, 'One class was simulated with a part of the load'],
+  [2, '2 classes were simulated with a part of the load'],
+])('counts %i reduced classes in a sentence', (count, sentence) => {
+  const classes = Array.from({ length: count }, () => ({ loadShare: 0.1 }));
+  const estimate = { classes, steady: { requests: 100 }, leftOut: [] };
+  expect(classNotes(estimate as never, TERMINAL).join(' ')).toContain(sentence);
 });
