@@ -98,19 +98,19 @@ const KEYS_MAX = 4096;
 /** What a client machine last saw in a key: what its next `cas` expects. Bounded: the key seen first is forgotten. */
 export function createLastSeen(): LastSeen {
   const seen = new Map<string, Scalar>();
+  // A new iterator would pass all deleted entries again. One that rests keeps the map's earlier tables alive.
+  let oldest: Iterator<string> | undefined;
   return {
     get: (key) => seen.get(key) ?? null,
     set(key, value) {
       if (typeof value === 'object' && value !== null) {
-        seen.delete(key);
+        if (seen.delete(key)) oldest = undefined;
         return;
       }
       seen.set(key, value);
       if (seen.size <= KEYS_MAX) return;
-      for (const first of seen.keys()) {
-        seen.delete(first);
-        break;
-      }
+      oldest ??= seen.keys();
+      seen.delete(oldest.next().value);
     },
   };
 }

@@ -242,6 +242,8 @@ it('a client remembers 4096 keys, and no lists', () => {
   for (let key = 0; key <= 4096; key++) seen.set(String(key), key);
   seen.set('2', [5]);
   expect(['0', '1', '2'].map(seen.get)).toEqual([null, 1, null]);
+  for (let key = 4097; key < 20_000; key++) seen.set(String(key), key);
+  expect(['4096', '15903', '15904', '19999'].map(seen.get)).toEqual([null, null, 15_904, 19_999]);
 });
 
 it('only a successful read has its demanded size', () => {

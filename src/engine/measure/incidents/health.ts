@@ -139,8 +139,11 @@ export interface SampledService {
  */
 export function sampleHealth({ trace }: HealthContext, { name, nodes, health, onChange }: SampledService): HealthLog {
   const conditions: Condition[] = [];
-  const sample = (time: Micros): void =>
-    setCondition(conditions, { ...health(), time: Math.max(time, conditions.at(-1)?.time ?? time) });
+  const sample = (time: Micros): void => {
+    // `health` can itself add conditions. A field after the spread would make each copy slow.
+    const current = health();
+    setCondition(conditions, { time: Math.max(time, conditions.at(-1)?.time ?? time), ...current });
+  };
   for (const kind of ['node', 'fault'] as const) trace.subscribe(kind, ({ time }) => sample(time));
   onChange?.(sample);
   // A service can recover without an observation of its own.
