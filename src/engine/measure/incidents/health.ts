@@ -140,9 +140,10 @@ export interface SampledService {
 export function sampleHealth({ trace }: HealthContext, { name, nodes, health, onChange }: SampledService): HealthLog {
   const conditions: Condition[] = [];
   const sample = (time: Micros): void => {
-    // `health` can itself add conditions. A field after the spread would make each copy slow.
-    const current = health();
-    setCondition(conditions, { time: Math.max(time, conditions.at(-1)?.time ?? time), ...current });
+    // A field after the spread would make each copy slow.
+    const condition = { time, ...health() };
+    condition.time = Math.max(time, conditions.at(-1)?.time ?? time);
+    setCondition(conditions, condition);
   };
   for (const kind of ['node', 'fault'] as const) trace.subscribe(kind, ({ time }) => sample(time));
   onChange?.(sample);
