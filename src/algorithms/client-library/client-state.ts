@@ -98,7 +98,7 @@ const KEYS_MAX = 4096;
 /** What a client machine last saw in a key: what its next `cas` expects. Bounded: the key seen first is forgotten. */
 export function createLastSeen(): LastSeen {
   const seen = new Map<string, Scalar>();
-  // A new iterator would pass all deleted entries again. One that rests keeps the map's earlier tables alive.
+  // The iterator is kept, because a new one scans all deleted entries. Other deletions drop it, since it holds on to the map's old tables.
   let oldest: Iterator<string> | undefined;
   return {
     get: (key) => seen.get(key) ?? null,
