@@ -96,6 +96,10 @@ export const CATALOGUE = {
       summary:
         'that call policies, faults and common keys mean the same for every kind, and that reports follow from traces',
     },
+    reports: {
+      file: 'bench/reports/main.ts',
+      summary: 'that the report of a generated scenario agrees with itself, and does not depend on the method',
+    },
     healing: {
       file: 'bench/healing/main.ts',
       summary: 'that a healed fault leaves no trace in generated systems',
