@@ -29,6 +29,7 @@ const ALONE = [
   'scenario/learning-warnings',
   // Its draws depend on what is registered.
   'bench/combinations/{combinations,tolerance}',
+  'bench/reports',
   'algorithms/one-function/one-function',
   'playground/{lab-claims,own-properties}',
   'simulation/shortcuts/incidents/planted-state',

@@ -4,7 +4,7 @@ import { type Subject, smallSubject, wholeSubject } from './generate.ts';
 import { makeRuns, prepareComparison, resultOf, scenarioWith, type UserRequest } from './make-reports.ts';
 import { binsAddUp, causesFitPeriods } from './properties/harms.ts';
 import { failuresFitIncidents, peaksAreMaxima } from './properties/incidents.ts';
-import { rowsAgreeWithTitles, titlesAreUnique } from './properties/titles.ts';
+import { filesAgree, rowsAgreeWithTitles, titlesAreUnique } from './properties/titles.ts';
 import { compareFollowsValue, limitsNear, objectivesFollowValues, runFollowsValue } from './properties/verdicts.ts';
 
 const RUNS = 3;
@@ -35,6 +35,7 @@ function commandsAgree(subject: Subject, turn: number): Finding[] {
   return [
     ...titlesAreUnique(comparison),
     ...rowsAgreeWithTitles(result, comparison),
+    ...filesAgree(result, comparison),
     ...objectivesFollowValues(result),
     ...limitsNear(comparison, turn).flatMap((expression) => {
       const limited = compareUnder([expression]);

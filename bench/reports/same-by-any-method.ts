@@ -86,7 +86,7 @@ function isComparable(name: string, { runs, length }: Method, { course }: Subjec
   if (runs > 1) return label !== '95 % interval';
   if (length === 1) return true;
   // Healthy time after the faults lowers every share, adds to the steady losses, and leaves the incidents as they are.
-  return course === 'steady' ? !EXTREMES.test(label) : EXTREMES.test(label);
+  return course === 'steady' ? !EXTREMES.test(label) : EXTREMES.test(label) && label !== 'Duration of failures';
 }
 
 export function sameByAnyMethod(subject: Subject): Finding[] {

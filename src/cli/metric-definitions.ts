@@ -47,9 +47,9 @@ const FAILOVER =
 /** By the start of the listed name, and then by its rest. Each definition can be read without the others. */
 const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   '': {
-    violations: 'violations of invariants, linearizability or liveness, in all runs together',
-    incidents: 'continuous periods in which probes failed, in all runs together',
-    errors: 'requests that failed or timed out, in all runs together',
+    violations: 'violations of invariants, linearizability or liveness',
+    incidents: 'continuous periods in which probes failed',
+    errors: 'requests that failed or timed out; the same as availability.requests.lost',
     answeredAtEnd:
       'the share of the requests of the last tenth of a run that succeeded, as the mean of the runs. It shows whether a system has recovered. Probes count only if there is no other client',
     'errors.<reason>': 'requests that failed for the reason <reason>, such as timeout',
@@ -80,8 +80,10 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     ...availability('request'),
     attempted: 'all requests that clients made',
     ok: 'requests that succeeded',
-    failed: 'requests that got an error reply',
-    unknown: 'requests without a reply: they timed out, or lost their connection',
+    lost: 'all failed requests, whether they got an error or timed out',
+    failed:
+      'the failed requests that are known to have had no effect: error replies, refusals, and reads of a store or a file system. It leaves out all other timeouts',
+    unknown: 'the other failed requests, which timed out or lost their connection, and may have had an effect',
   },
   'load.<service>': {
     mean: 'the mean number of requests that a node served. In all metrics of load, the requests of a node that was in service for only a part of the run are scaled up to the whole run',
@@ -291,7 +293,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
   },
   'programs.<program>': {
     knownCrashes:
-      'the crashes in all runs that were passed over, because they match a text under knownCrashes; absent without that key',
+      'the crashes that were passed over, because they match a text under knownCrashes; absent without that key',
   },
   alerts: alerting('an alert'),
   'alerts.<alert>': alerting('this alert'),
@@ -334,8 +336,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     skipped: 'how often this recurring change was skipped because another was still in progress',
   },
   'backups.<store>': {
-    damages:
-      'how often data was deleted, corrupted, or lost because all disks with a copy failed. This and the other counts of backups are totals over all runs',
+    damages: 'how often data was deleted, corrupted, or lost because all disks with a copy failed',
     lostForGood: 'how often damaged data had no usable backup',
     unresolved: 'how often data was still damaged at the end of the run',
     restores: 'successful restores',
@@ -361,8 +362,7 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
     storedBytes: 'the peak size of the backup repository',
   },
   'configChanges.<name>': {
-    begun:
-      'configuration changes that began. This and the other counts of configuration changes are totals over all runs',
+    begun: 'configuration changes that began',
     skipped: 'configuration changes that were skipped because another was still in progress',
     bad: 'configuration changes that had a defect',
     caught: 'configuration changes that an alert of their `analysis` rolled back automatically',
@@ -401,9 +401,8 @@ const BY_PREFIX: Readonly<Record<string, Definitions>> = {
       'attempts that were admitted although the caller lacked permission, because the authorization service did not answer or its cached answer was outdated',
   },
   downtime: {
-    seconds: 'the downtime of all runs together',
-    '<cause>.seconds':
-      'the downtime of all runs that has this cause; write the cause with hyphens, as in loss-of-quorum',
+    seconds: 'the time in which probes failed',
+    '<cause>.seconds': 'the downtime that has this cause; write the cause with hyphens, as in loss-of-quorum',
     '<cause>.share': 'the share of all downtime that has this cause',
     '<cause>.incidents': 'the incidents that began with this cause',
     'service.<service>.seconds': 'the downtime that is attributed to this service',

@@ -2,12 +2,7 @@
 
 import { log10 } from '../core/maths/log10.ts';
 import { formatBytes, formatShare } from '../core/units/format-quantity.ts';
-import type {
-  AvailabilityEstimate,
-  ExpectationOutcome,
-  Quantiles,
-  WithheldInterval,
-} from '../engine/measure/result.ts';
+import type { AvailabilityEstimate, Quantiles, WithheldInterval } from '../engine/measure/result.ts';
 import type { TimeStatistic } from '../engine/measure/statistics-result.ts';
 import type { MetricInfo } from '../simulation/compare/comparison.ts';
 
@@ -122,35 +117,6 @@ export function formatFigure(unit: MetricInfo['unit'], value: number): string {
     default:
       return fourDigits(value);
   }
-}
-
-/**
- * The value of an expectation in the unit that its own right-hand side is written in: `99.9987 %`, `2.31 s`, `0`.
- * `expression` as written (`failover.p99 < 4s`), `value` in result units; null when there was nothing to measure.
- */
-export function formatMetric(expression: string, value: number | null): string {
-  if (value === null || !Number.isFinite(value)) return 'not measured';
-  const bound = /[<>=!]=?\s*(.+)$/.exec(expression)?.[1] ?? '';
-  if (bound.trim().endsWith('%'))
-    return value > 1 ? `${Number((100 * value).toPrecision(4))} %` : formatAvailability(value);
-  if (/\d\s*(us|µs|ms|s|m|min|h|d|w|y)\s*$/.test(bound)) return formatMeasuredTime(value);
-  return Number.isInteger(value) ? formatCount(value) : String(Number(value.toPrecision(6)));
-}
-
-/** The measured side of an expectation. `isRough`: it is that of an estimate which has not passed its check. */
-export const formatOutcome = (outcome: ExpectationOutcome, isRough = false): string =>
-  outcomeValue(outcome, isRough) +
-  (outcome.totalOfRuns ? ` (total of ${formatCount(outcome.totalOfRuns)} runs)` : '') +
-  (outcome.withinInterval ? ', limit within the 95 % interval' : '');
-
-function outcomeValue(outcome: ExpectationOutcome, isRough: boolean): string {
-  const { expression, value, undecided, censored, withTimeouts } = outcome;
-  if (outcome.skipped) return 'needs --no-skip';
-  if (withTimeouts) return `${atLeast(censored, formatMetric(expression, value))} with timeouts`;
-  if (censored) return `≥ ${formatMetric(expression, value)}, cut off`;
-  if (undecided !== true) return formatMetric(expression, value);
-  const why = expression.startsWith('availability.') ? 'states missed' : 'sample too small';
-  return value === null ? 'no interval' : `${formatMetric(expression, value)}, ${isRough ? 'not checked' : why}`;
 }
 
 const NO_INTERVAL: Readonly<Record<WithheldInterval['reason'], string>> = {

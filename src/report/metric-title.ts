@@ -17,6 +17,20 @@ const AVAILABILITIES: Readonly<Record<string, string>> = {
   userUptime: 'user uptime',
 };
 
+const YEARLY_DOWNTIMES: Readonly<Record<string, string>> = {
+  time: 'downtime per year',
+  requests: 'downtime per year by request',
+  userUptime: 'downtime per year by user',
+};
+
+const REQUEST_COUNTS: Readonly<Record<string, string>> = {
+  attempted: 'attempted requests',
+  ok: 'successful requests',
+  lost: 'failed requests',
+  failed: 'definite failures',
+  unknown: 'requests with unknown outcome',
+};
+
 const LOAD_MEASURES: Readonly<Record<string, string>> = {
   mean: 'mean requests per node',
   stddev: 'standard deviation of node load',
@@ -81,9 +95,9 @@ type Owner = (name: string) => string;
 
 /** The first pattern that matches counts. */
 const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string])[] = [
-  [/^availability\.(\w+)\.downtimeSecondsPerYear$/, () => 'downtime per year'],
+  [/^availability\.(\w+)\.downtimeSecondsPerYear$/, ([measure]) => YEARLY_DOWNTIMES[measure]],
   [/^availability\.(time|requests|userUptime)(?:\.nines)?$/, ([measure]) => AVAILABILITIES[measure]],
-  [/^availability\.requests\.(\w+)$/, ([outcome]) => `${outcome === 'ok' ? 'successful' : outcome} requests`],
+  [/^availability\.requests\.(\w+)$/, ([count]) => REQUEST_COUNTS[count] ?? `${count} requests`],
   [/^windowedUserUptime\.(.+)$/, ([seconds]) => `user uptime in the worst ${seconds} s`],
   [
     new RegExp(`^latency\\.(.+)\\.([^.]+)\\.${QUANTILE}$`),

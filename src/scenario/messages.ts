@@ -540,6 +540,10 @@ export const messages = {
     say('questionable', `${metric} is measured by probes, and there is none, so this expectation will fail`, {
       expected: 'availability.requests, or a client with kind: probe',
     }),
+  downtimeWithoutProbe: (metric: string) =>
+    say('questionable', `${metric} is measured by probes, and there is none, so it is 0 even if requests fail`, {
+      expected: 'availability.requests.lost, or a client with kind: probe',
+    }),
   unknownOperator: (operator: string) =>
     say('bad-expectation', `unknown comparison ${quote(operator)}`, { expected: 'one of <, <=, ==, !=, >=, >' }),
   badExpectedValue: (metric: string, message: string) => say('bad-expectation', `${metric}: ${message}`),

@@ -1,7 +1,6 @@
 /** Assembles the contents of result.json from finished runs. */
 
 import type { MeasuredCauses } from '../engine/measure/causes/measured-causes.ts';
-import { combiningRuleOf } from '../engine/measure/combine/combining-rules.ts';
 import { storedFamilies } from '../engine/measure/metric-families.ts';
 import { summarizeRepairs } from '../engine/measure/repair/repair-metrics.ts';
 import type { Result, RunResult, ScenarioText, Summary } from '../engine/measure/result.ts';
@@ -13,6 +12,7 @@ import { searchOfRuns } from './causes/cause-search.ts';
 import { harmRowOf } from './causes/other-harms.ts';
 import { coreShortagesOf } from './core-shortages.ts';
 import { evaluateAll, evaluateMetric, measureOfMetric } from './expectation.ts';
+import { expectationWarnings } from './expectation-warnings.ts';
 import { probeCoverage } from './probe-coverage.ts';
 import { blindSafeguardsOf, runWarnings } from './run-warnings.ts';
 import { intervalContext, isOneOff } from './shortcuts/fault-schedule/interval-context.ts';
@@ -47,7 +47,8 @@ export type ResultContext = Pick<Result, 'version' | 'engine' | 'interrupted'> &
 /** Requires at least one run. */
 export function assembleResult(scenario: Scenario, finished: readonly FinishedRun[], context: ResultContext): Result {
   const summary = summarizeRuns(scenario, finished);
-  const result = assemble(scenario, finished, summary, context);
+  const expectations = evaluateAll(scenario.expect, summary, finished.length);
+  const result = assemble(scenario, finished, { summary, expectations }, context);
   const runs = finished.map((run) => run.result);
   const harms = harmsOf(result);
   const causes = context.causes ?? (harms[0] && searchOfRuns(scenario, runs, harms[0].measure, 0).causes());
@@ -69,30 +70,31 @@ export function assembleEstimate(estimation: Estimation, precision: number, cont
     ...untouchedFaultWarnings([faultEvidenceOf(estimation)], 'incidents'),
     ...blindSafeguardsOf(estimation.data.outcomes),
   ];
-  const result = assemble(estimation.scenario, [], summary, { ...context, warnings });
+  const { scenario } = estimation;
   let replicates: Summary[] | undefined;
   // Availabilities and objectives have intervals. For other metrics, replicates show whether the sampling error could change the answer.
-  const expectations = estimation.scenario.expect.map((expectation, i) => {
-    const outcome = result.expectations[i];
+  const expectations = evaluateAll(scenario.expect, summary, scenario.runs).map((outcome, i) => {
+    const expectation = scenario.expect[i];
     if (measureOfMetric(expectation.metric) || /^(objective\.|violations$)/.test(expectation.metric)) return outcome;
     replicates ??= replicateSummaries(estimation);
-    const isOpen = replicates.some((each) => evaluateMetric(expectation, each).pass !== outcome.pass);
+    const isOpen = replicates.some((each) => evaluateMetric(expectation, each, scenario.runs).pass !== outcome.pass);
     const { metric: _, ...open } = outcome;
     return isOpen ? { ...open, pass: false, undecided: true as const } : outcome;
   });
-  return { ...result, violations, expectations };
+  return { ...assemble(scenario, [], { summary, expectations }, { ...context, warnings }), violations };
 }
 
 function assemble(
   scenario: Scenario,
   finished: readonly FinishedRun[],
-  summary: Summary,
+  { summary, expectations }: Pick<Result, 'summary' | 'expectations'>,
   context: ResultContext,
 ): Result {
   const runs = finished.map(({ result }) => result);
   const metricFamilies = storedFamilies(summary);
   const learning = learningWarnings(scenario).map(({ message }) => message);
-  const warnings = [...(context.warnings ?? []), ...learning, ...runWarnings(runs)].map(
+  const ofLimits = expectationWarnings(scenario.expect, expectations, summary, runs.length || scenario.runs);
+  const warnings = [...(context.warnings ?? []), ...learning, ...runWarnings(runs), ...ofLimits].map(
     (text) => `${text[0].toUpperCase()}${text.slice(1)}.`,
   );
   const probes = probeCoverage(scenario);
@@ -134,11 +136,6 @@ function assemble(
     ...(finalState && { overviewFinalState: finalState }),
     ...(metricFamilies.length === 0 ? {} : { metricFamilies }),
     violations: runs.flatMap(({ violations }) => violations),
-    expectations: evaluateAll(scenario.expect, summary).map((outcome, i) => {
-      // An estimate has no runs, and its totals are those of the runs that the scenario asks for.
-      const totalOfRuns = runs.length || scenario.runs;
-      const isTotal = combiningRuleOf(scenario.expect[i].metric).over === 'sum' && totalOfRuns > 1 && !!outcome.value;
-      return isTotal ? { ...outcome, totalOfRuns } : outcome;
-    }),
+    expectations,
   };
 }

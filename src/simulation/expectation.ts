@@ -1,11 +1,12 @@
 /** Expectations against results. Parsing is in `compile/compile-expectations.ts`. */
 
 import { isCensored as isLowerBound } from '../engine/measure/censored-metrics.ts';
+import { isAmount } from '../engine/measure/combine/combining-rules.ts';
 import { availabilityValue } from '../engine/measure/intervals/estimate-availability.ts';
 import { AVAILABILITY_MEASURES, type AvailabilityMeasure } from '../engine/measure/intervals/run-losses.ts';
 import { isLeftOutBySkipping } from '../engine/measure/metric-families.ts';
 import { metricInfo } from '../engine/measure/metric-info.ts';
-import { addAvailability, lookUpMetric } from '../engine/measure/metrics.ts';
+import { addAvailability, lookUpMetric, metricsOf } from '../engine/measure/metrics.ts';
 import { metricsAtBounds, type ObjectiveSummary, objectiveMetrics } from '../engine/measure/objective/objective.ts';
 import type { AvailabilityEstimate, ExpectationOutcome, Summary } from '../engine/measure/result.ts';
 import { judgedLatencies } from '../engine/measure/timed-out-latency.ts';
@@ -35,16 +36,47 @@ export const evaluateExpectation = (
   return { expression, value, pass: pass && !isOpen, censored: true, ...(isOpen && { undecided: true }) };
 };
 
-/** For a metric without a confidence interval. A latency counts the requests that timed out. */
-export function evaluateMetric(expectation: Expectation, summary: Summary): ExpectationOutcome {
+/** The values of metrics that expectations and comparisons use. An amount is per run, and a latency counts the requests that timed out. */
+export function judgedValues(summary: Summary, runs: number): (metric: string) => number | undefined {
+  const latencies = judgedLatencies(summary);
+  const metrics = metricsOf(summary);
+  return (metric) => {
+    const value = latencies.get(metric)?.value ?? metrics.get(metric) ?? lookUpMetric(summary, metric);
+    return value !== undefined && isAmount(metric) ? value / runs : value;
+  };
+}
+
+/**
+ * For a metric without a confidence interval. `runs`: those of which the summary has the totals. Until version 0.8.0 a limit applied to
+ * such a total, so a file whose limit only the total meets still passes.
+ */
+export function evaluateMetric(expectation: Expectation, summary: Summary, runs = 1): ExpectationOutcome {
   const { metric } = expectation;
   if (isLeftOutBySkipping(summary, metric))
     return { ...evaluateExpectation(expectation, () => undefined), skipped: true };
   const latency = judgedLatencies(summary).get(metric);
-  if (latency === undefined)
-    return evaluateExpectation(expectation, () => lookUpMetric(summary, metric), isLowerBound(summary, metric));
-  return { ...evaluateExpectation(expectation, () => latency.value, latency.isCensored), withTimeouts: true };
+  const isCensored = latency?.isCensored ?? isLowerBound(summary, metric);
+  const dividedBy = (count: number): ExpectationOutcome =>
+    evaluateExpectation(expectation, judgedValues(summary, count), isCensored);
+  const outcome = dividedBy(runs);
+  if (latency !== undefined) return { ...outcome, withTimeouts: true };
+  if (!isAmount(metric) || !outcome.value) return outcome;
+  const ofTotal = dividedBy(1);
+  return ofTotal.pass && !outcome.pass ? { ...ofTotal, totalOfRuns: runs } : { ...outcome, isPerRun: true };
 }
+
+/**
+ * Whether the outages that the runs missed would change the answer to an expectation about the downtime, as they can for one about
+ * the availability `time`. `seconds`: the duration of a run.
+ */
+export const dependsOnMissedOutages = (
+  { metric, operator, value: limit }: Expectation,
+  time: AvailabilityEstimate | undefined,
+  seconds: number,
+): boolean =>
+  metric === 'downtime.seconds' &&
+  time?.corrected !== undefined &&
+  new Set([time.mean, time.corrected.mean].map((share) => HOLDS[operator]((1 - share) * seconds, limit))).size > 1;
 
 /** An expectation about the objective is undecided if the error of the sample could change the answer. */
 export function evaluateObjective(expectation: Expectation, objective: ObjectiveSummary): ExpectationOutcome {
@@ -82,13 +114,15 @@ export function evaluateAvailability(
   return isOpen ? { ...measured, pass: false, undecided: true } : measured;
 }
 
-function evaluate(expectation: Expectation, summary: Summary): ExpectationOutcome {
+function evaluate(expectation: Expectation, summary: Summary, runs: number): ExpectationOutcome {
   const measure = measureOfMetric(expectation.metric);
   const estimate = measure && summary.availability[measure];
   if (measure && estimate) return evaluateAvailability(expectation, measure, estimate);
   if (summary.objective && expectation.metric.startsWith('objective.'))
     return evaluateObjective(expectation, summary.objective);
-  return evaluateMetric(expectation, summary);
+  const outcome = evaluateMetric(expectation, summary, runs);
+  const isOpen = dependsOnMissedOutages(expectation, summary.availability.time, summary.virtualSeconds / runs);
+  return isOpen ? { ...outcome, pass: false, undecided: true } : outcome;
 }
 
 /** An expectation can also be missed because a value is better than its author thought. */
@@ -112,10 +146,15 @@ function endsOf(expectation: Expectation, { percentiles, availability }: Summary
   );
 }
 
-export const evaluateAll = (expectations: readonly Expectation[], summary: Summary): ExpectationOutcome[] =>
+/** `runs`: those of which the summary has the totals. An estimate stands for the runs of its scenario. */
+export const evaluateAll = (
+  expectations: readonly Expectation[],
+  summary: Summary,
+  runs: number,
+): ExpectationOutcome[] =>
   expectations.map((expectation) => {
-    const measured = evaluate(expectation, summary);
     const { operator, value: limit } = expectation;
+    const measured = { ...evaluate(expectation, summary, runs), limit };
     const atEnds = new Set(endsOf(expectation, summary).map((end) => HOLDS[operator](end, limit)));
     const outcome = atEnds.size > 1 && !measured.undecided ? { ...measured, withinInterval: true as const } : measured;
     return isHarm(expectation, outcome) ? { ...outcome, metric: expectation.metric } : outcome;

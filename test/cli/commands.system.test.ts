@@ -86,14 +86,14 @@ describe('fivenines', () => {
   });
 });
 
-it('an expectation on a count says that it is the total of the runs', () => {
+it('an expectation on a count is per run', () => {
   const text = `duration: 20s
 runs: 3
 services: {web: {kind: pool, instances: 1, serviceTime: 1ms}}
 clients: {probes: {target: web, every: 1s}}
 faults: [{crash: web-1, at: 5s, for: 5s}]
-expect: [incidents < 10, violations == 0]
+expect: [incidents < 2, violations == 0]
 `;
   const { stdout } = fivenines(['run', 'x.yaml', '--no-report'], { cwd: folderWith({ 'x.yaml': text }) });
-  expect(stdout).toMatch(/incidents < 10 +3 \(total of 3 runs\)\n.*violations == 0\n/);
+  expect(stdout).toMatch(/✓ incidents < 2 +1 per run\n.*violations == 0\n/);
 });

@@ -4,7 +4,6 @@ import {
   formatAvailability,
   formatCount,
   formatDifference,
-  formatMetric,
   formatNines,
   formatSeconds,
   formatSpread,
@@ -90,14 +89,6 @@ describe('the other formats', () => {
   it('show nines', () => {
     expect(formatNines(4.868)).toBe('4.87');
     expect(formatNines(null)).toBe('no downtime seen');
-  });
-
-  it('show an expectation in the unit of its bound', () => {
-    expect(formatMetric('availability.time >= 99.999%', 0.999_991_2)).toBe('99.99912 %');
-    expect(formatMetric('failover.p99 < 4s', 2.3141)).toBe('2.31 s');
-    expect(formatMetric('violations == 0', 0)).toBe('0');
-    expect(formatMetric('load.store.jain >= 0.9', 0.912_345_67)).toBe('0.912346');
-    expect(formatMetric('failover.p99 < 4s', null)).toBe('not measured');
   });
 });
 

@@ -1,7 +1,10 @@
 /** One title means one number: in the summary of `run`, in `compare`, and in the files that they export. */
+import Papa from 'papaparse';
 import { groupBy } from '../../../src/core/group-by.ts';
 import type { Result } from '../../../src/engine/measure/result.ts';
+import { metricsToCsv } from '../../../src/host/files/write-report.ts';
 import { comparedMetric } from '../../../src/report/comparison/compared-metric.ts';
+import { meansToCsv } from '../../../src/report/comparison/comparison-files.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { answerLine } from '../../../src/report/findings/messages.ts';
 import type { Comparison } from '../../../src/simulation/compare/comparison.ts';
@@ -30,6 +33,26 @@ export function titlesAreUnique(comparison: Comparison): Finding[] {
       ),
     ),
   );
+}
+
+/** `metrics.csv` of the run against `means.csv` of the comparison. Nines follow from the availabilities, and a run rounds them. */
+export function filesAgree(result: Result, comparison: Comparison): Finding[] {
+  const rowsOfCsv = (text: string) => Papa.parse<Record<string, string>>(text.trim(), { header: true }).data;
+  const ofRun = new Map(rowsOfCsv(metricsToCsv(result)).map((row) => [row.metric, row.compared_value]));
+  const ofVariant = rowsOfCsv([...meansToCsv(comparison)].join('')).filter(
+    ({ variant, metric, mean }) =>
+      variant === comparison.variants[0].name && ofRun.get(metric) && mean && !metric.endsWith('.nines'),
+  );
+  return [
+    ...unless(ofVariant.length > 0, PROPERTY, () => 'the files have no metric in common'),
+    ...ofVariant.flatMap(({ metric, mean }) =>
+      unless(
+        ofRun.get(metric) === mean || isEqual(Number(ofRun.get(metric)), Number(mean)),
+        PROPERTY,
+        () => `${metric} is ${ofRun.get(metric)} in metrics.csv, and ${mean} in means.csv`,
+      ),
+    ),
+  ];
 }
 
 /** The amount in the answer has no label, but it is the one that has this label in other reports. */

@@ -1,17 +1,24 @@
 /** Whether the requests of a run succeed again after its disturbances, and how soon. */
 
 import { firstIndex } from '../../core/first-index.ts';
-import { groupBy } from '../../core/group-by.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
-import { ANSWERED } from '../kernel/observations/observation-columns.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { mean, sum } from './aggregate-runs.ts';
+import { type Failures, type OutcomeLog, watchOutcomes } from './incidents/outcome-log.ts';
+import {
+  incidentsOf,
+  MISSING_FAILURES,
+  PAUSE,
+  REQUESTS_PER_SHARE,
+  type RequestIncident,
+  WORSE,
+} from './incidents/request-incidents.ts';
 import { LATENCY_WINDOWS } from './latency.ts';
-import { isMeasured, type Period } from './measured-requests.ts';
+import type { Period } from './measured-requests.ts';
 import type { SecondsSpan } from './overview/overview-result.ts';
 import { RECOVERED_SHARE } from './recovery-time.ts';
 import type { RunResult, WindowLatency } from './result.ts';
-import { splitOver, type Windows, windowsOf } from './windows.ts';
+import type { Windows } from './windows.ts';
 
 /** The name of `FinalState.answered` among the metrics. */
 export const ANSWERED_AT_END = 'answeredAtEnd';
@@ -32,7 +39,7 @@ export interface FinalState {
   readonly answered?: number;
   /** The longest time for which requests went on failing after a disturbance had ended. Absent if none ended, or nothing failed. */
   readonly recoverySeconds?: number;
-  /** The longest period in which the requests of users failed more than at the start of the run. */
+  /** The longest period in which the requests of users failed more than usual: from the start of its first failed request to the success that ended it. */
   readonly longestIncident?: SecondsSpan;
   /** Present if it fails much more at the end than before its first disturbance. */
   readonly failure?: FinalFailure;
@@ -53,86 +60,29 @@ export interface DisturbedPeriod extends Period {
 }
 
 const TENTH = LATENCY_WINDOWS / 10;
-const TICKS_MIN = 2000;
-/** A system that fails less than this many times as much as at its start has a steady loss. */
-const WORSE = 2;
 /** Fewer failures are chance. */
 const FAILURES_MIN = 3;
-/** If this many failures are expected, there is none in one of a thousand cases. */
-const MISSING_FAILURES = 7;
-/** A share is taken from about this many requests. */
-const REQUESTS_PER_SHARE = 50;
-/** A system has recovered when so many requests in a row succeed: the most, or as many as have this chance of a steady loss. */
-const GOOD_IN_A_ROW = { most: 30, least: 3, chance: 0.05 };
-/** Without a steady loss, failures belong to a disturbance even after such a pause: a share of the run, but no longer than this. */
-const ONSET = { share: 0.02, most: 10 * SECOND };
+/** Failures belong to a disturbance even if they begin this long after its end. */
+const ONSET: Micros = 10 * SECOND;
 /** If more of the failures follow no disturbance closely, one of them may have a late effect. */
 const UNEXPLAINED_MAX = 0.2;
 /** Failures have ended with another disturbance if they go on for this share of the time until its end. */
 const ENDS_WITH_OTHER = 0.9;
 
-/** An extrapolated span may hold a few failures in hours, which is no incident. */
-const BACKGROUND_LOSS = 0.001;
-
-interface Failures {
-  readonly start: Micros;
-  end: Micros;
-  count: number;
-}
-
-/** The failed requests of either the probes or the other clients. */
-class FailureLog {
-  /** By the window in which they were made, so that those which hang at the end count where they began. */
-  readonly byWindow: number[];
-  /** By the tick in which they ended, as a picture has them. Extrapolated spans have negative keys. */
-  readonly byEnd = new Map<number, Failures>();
-  readonly windows: Windows;
-  readonly tick: Micros;
-
-  constructor(period: Period) {
-    this.windows = windowsOf(period, LATENCY_WINDOWS);
-    this.byWindow = new Array<number>(this.windows.count).fill(0);
-    this.tick = Math.max(1, Math.min(SECOND, Math.floor((period.end - period.start) / TICKS_MIN)));
-  }
-
-  add(madeAt: Micros, endedAt: Micros): void {
-    this.byWindow[this.windows.at(madeAt)]++;
-    const time = Math.min(endedAt, this.windows.end);
-    const entry = this.byEnd.get(Math.floor(time / this.tick));
-    if (entry === undefined) this.byEnd.set(Math.floor(time / this.tick), { start: time, end: time, count: 1 });
-    else {
-      entry.end = time;
-      entry.count++;
-    }
-  }
-
-  addOver(start: Micros, end: Micros, count: number): void {
-    this.byEnd.set(-1 - this.byEnd.size, { start, end, count });
-    splitOver(this.windows, start, Math.max(end, start + 1), (window, share) => {
-      this.byWindow[window] += share * count;
-    });
-  }
-}
-
-/** Those failures beside the answers. */
+/** The outcomes of either the probes or the other clients, by window. */
 class Outcomes {
   readonly lost: readonly number[];
   readonly made: number[];
   readonly windows: Windows;
-  /** Requests a microsecond, on average. */
-  private readonly rate: number;
-  private readonly tick: Micros;
-  private readonly failures: readonly Failures[];
+  private readonly log: OutcomeLog;
 
-  constructor({ windows, byWindow, byEnd, tick }: FailureLog, answers: readonly WindowLatency[]) {
-    this.windows = windows;
-    this.tick = tick;
-    this.failures = [...byEnd.values()].sort((a, b) => a.end - b.end);
-    this.lost = byWindow;
-    this.made = [...byWindow];
+  constructor(log: OutcomeLog, answers: readonly WindowLatency[]) {
+    this.log = log;
+    this.windows = log.windows;
+    this.lost = log.byWindow;
+    this.made = [...log.byWindow];
     for (const { startSeconds, seconds, count } of answers)
-      this.made[windows.at((startSeconds + seconds / 2) * SECOND)] += count;
-    this.rate = sum(this.made) / (windows.end - windows.start);
+      this.made[log.windows.at((startSeconds + seconds / 2) * SECOND)] += count;
   }
 
   /** The share of failures in the windows from `from` to before `to`. Undefined without requests. */
@@ -141,10 +91,15 @@ class Outcomes {
     return made === 0 ? undefined : sum(this.lost.slice(from, to)) / made;
   }
 
-  /** The steady share of failures: before `firstStart`, or in the first tenth. */
+  /**
+   * The steady share of failures: before `firstStart`, or in the first tenth. Without a window before it, the last tenth stands in.
+   * The requests that a disturbance finds in flight are no steady loss.
+   */
   usualLoss(firstStart: Micros): number {
     const first = this.lossIn(0, TENTH) ?? 0;
-    return Math.min(first, this.lossIn(0, this.windows.at(firstStart)) ?? first);
+    const before = this.lossIn(0, this.windows.at(firstStart));
+    if (before === undefined) return Math.min(first, this.lossIn(Math.max(0, this.windows.count - TENTH)) ?? first);
+    return this.log.firstFailureAt < firstStart ? Math.min(first, before) : 0;
   }
 
   /**
@@ -182,78 +137,59 @@ class Outcomes {
     while (from > Math.max(0, to - TENTH) && sum(this.made.slice(from, to)) < REQUESTS_PER_SHARE) from--;
     return from;
   }
+}
 
-  /** Failures with a longer pause between them are not of one incident. */
-  private longestPause(usual: number): Micros {
-    const { windows, rate, tick } = this;
-    const inARow = Math.max(GOOD_IN_A_ROW.least, Math.min(GOOD_IN_A_ROW.most, GOOD_IN_A_ROW.chance / usual));
-    const onset = usual > 0 ? 0 : Math.min(ONSET.most, ONSET.share * (windows.end - windows.start));
-    return Math.max(inARow / rate, 2 * tick, onset);
-  }
+/** What is known of the failures of either the probes or the other clients. */
+interface Course {
+  readonly outcomes: Outcomes;
+  readonly failures: readonly Failures[];
+  readonly incidents: readonly RequestIncident[];
+  /** The steady share of failures. */
+  readonly usual: number;
+}
 
-  private isUnusual({ start, end, count }: Failures, usual: number, least = this.tick): boolean {
-    const steady = usual * this.rate * Math.max(end - start, least);
-    return count > WORSE * steady + 3 * Math.sqrt(steady);
-  }
+/** Undefined if many of the additional failures do not stand out from the steady ones. Without a disturbance, most failures must stand out, since a steady loss has bursts too. */
+function longestIncidentOf({ outcomes, incidents, usual }: Course, isDisturbed: boolean): SecondsSpan | undefined {
+  const additional = sum(outcomes.lost) - (isDisturbed ? usual * sum(outcomes.made) : 0);
+  if (incidents.length === 0 || sum(incidents.map(({ count }) => count)) < (1 - UNEXPLAINED_MAX) * additional)
+    return undefined;
+  const { start, end } = incidents.reduce((a, b) => (b.end - b.start > a.end - a.start ? b : a));
+  return { startSeconds: toSeconds(start), endSeconds: toSeconds(end) };
+}
 
-  /** When the failures end that go on after `time`. */
-  recoveredAt(time: Micros, usual: number): Micros {
-    const { failures } = this;
-    const gap = this.longestPause(usual);
-    let recovered = time;
-    for (let i = firstIndex(failures, ({ end }) => end > time); i < failures.length; i++) {
-      if (failures[i].start > recovered + gap) break;
-      if (this.isUnusual(failures[i], usual)) recovered = failures[i].end;
-    }
-    return recovered;
-  }
+/** The time of a disturbance that has ended, with the incidents that reach into it or follow it closely. */
+function feltPeriod({ start, end }: Period, { incidents, usual }: Course): Period {
+  const [atStart, atEnd] = [start, end].map((time) => incidents.at(firstIndex(incidents, (each) => each.end > time)));
+  // Beside a steady loss, an incident that begins later may be chance.
+  const follows = atEnd !== undefined && atEnd.start <= end + (usual > 0 ? PAUSE.least : ONSET);
+  return { start: Math.min(start, atStart?.start ?? start), end: follows ? atEnd.end : end };
+}
 
-  /** Undefined if many of the additional failures do not stand out from the steady ones. Without a disturbance, most failures must stand out, since a steady loss has bursts too. */
-  longestIncident(usual: number, isDisturbed: boolean): SecondsSpan | undefined {
-    // Beside a steady loss, only a block of many requests shows a higher one.
-    const length = Math.max(this.tick, usual > 0 ? REQUESTS_PER_SHARE / this.rate : 0);
-    const pause = Math.max(this.longestPause(usual), 2 * length);
-    const blocks = [...groupBy(this.failures, ({ end }) => Math.floor(end / length)).values()]
-      .map((own) => ({ start: own[0].start, end: own[own.length - 1].end, count: sum(own.map(({ count }) => count)) }))
-      .filter((block) => this.isUnusual(block, Math.max(usual, BACKGROUND_LOSS), length));
-    let longest: Period = { start: 0, end: 0 };
-    let current: Period = { start: 0, end: -Infinity };
-    for (const { start, end } of blocks) {
-      current = { start: start > current.end + pause ? start : current.start, end };
-      if (end - current.start > longest.end - longest.start) longest = current;
-    }
-    const additional = sum(this.lost) - (isDisturbed ? usual * sum(this.made) : 0);
-    const isClear = sum(blocks.map(({ count }) => count)) >= (1 - UNEXPLAINED_MAX) * additional;
-    return isClear && longest.end > 0
-      ? { startSeconds: toSeconds(longest.start), endSeconds: toSeconds(longest.end) }
-      : undefined;
+/** The share of the failures that lie outside the periods, which are in the order of their starts, and are not steady ones. */
+function shareOutside(periods: readonly Period[], { outcomes, failures, usual }: Course): number {
+  let next = 0;
+  let coveredUntil = -Infinity;
+  let outside = 0;
+  for (const { start, end, count } of failures) {
+    while (next < periods.length && periods[next].start <= end)
+      coveredUntil = Math.max(coveredUntil, periods[next++].end);
+    if (start > coveredUntil) outside += count;
   }
-
-  /** The share of the failures that lie outside the periods, which are in the order of their starts, and are not steady ones. */
-  shareOutside(periods: readonly Period[], usual: number): number {
-    let next = 0;
-    let coveredUntil = -Infinity;
-    let outside = 0;
-    for (const { start, end, count } of this.failures) {
-      while (next < periods.length && periods[next].start <= end)
-        coveredUntil = Math.max(coveredUntil, periods[next++].end);
-      if (start > coveredUntil) outside += count;
-    }
-    return (outside - WORSE * usual * sum(this.made)) / sum(this.lost);
-  }
+  return (outside - WORSE * usual * sum(outcomes.made)) / sum(outcomes.lost);
 }
 
 /**
  * In seconds. A disturbance is left out if a later one may be why requests still fail.
  * None is known if failures come much later, or go on with a lasting fault.
  */
-function recoveryTimes(outcomes: Outcomes, all: readonly DisturbedPeriod[], usual: number): number[] {
+function recoveryTimes(course: Course, all: readonly DisturbedPeriod[]): number[] {
+  const { outcomes, usual } = course;
   const { windows } = outcomes;
   const hasEnded = ({ end }: Period): boolean => end >= windows.start && end < windows.end;
-  const felt = all.map((each) => (hasEnded(each) ? { ...each, end: outcomes.recoveredAt(each.end, usual) } : each));
+  const felt = all.map((each) => (hasEnded(each) ? feltPeriod(each, course) : each));
   const last = Math.max(0, windows.count - TENTH);
   const goesOn = sum(outcomes.lost.slice(last)) >= FAILURES_MIN && (outcomes.lossIn(last) ?? 0) > WORSE * usual;
-  if ((goesOn && !all.every(hasEnded)) || outcomes.shareOutside(felt, usual) > UNEXPLAINED_MAX) return [];
+  if ((goesOn && !all.every(hasEnded)) || shareOutside(felt, course) > UNEXPLAINED_MAX) return [];
   const ends = all.map(({ end }) => end).sort((a, b) => a - b || 0);
   return all.flatMap((disturbance, i) => {
     const { end } = disturbance;
@@ -295,35 +231,26 @@ export function watchFinalState(
   period: Period,
   probes: ReadonlySet<string>,
 ): (answers: readonly WindowLatency[], disturbances: readonly DisturbedPeriod[]) => FinalState {
-  const ofUsers = new FailureLog(period);
-  const ofProbes = new FailureLog(period);
-  const logs = trace.operations.bySubject(({ probe }) => (probe ? ofProbes : ofUsers));
-  trace.operations.take(({ count, subjects, changes, madeAt, times }) => {
-    for (let i = 0; i < count; i++)
-      if (changes[i] > ANSWERED && isMeasured(period, madeAt[i])) logs.get(subjects[i]).add(madeAt[i], times[i]);
-  });
-  trace.subscribe('extrapolation', ({ from, time, requests }) => {
-    for (const { caller, failures } of requests) {
-      const count = sum(failures.map((each) => each.count));
-      if (count > 0) (caller.probe ? ofProbes : ofUsers).addOver(from, time, count);
-    }
-  });
+  const { ofUsers, ofProbes } = watchOutcomes(trace, period);
   return (answers, disturbances) => {
     trace.operations.flush();
     const all = disturbances.filter(({ start }) => start < period.end).sort((a, b) => a.start - b.start);
     let longestIncident: SecondsSpan | undefined;
     const states = [ofUsers, ofProbes].flatMap((log) => {
+      const failures = log.failures();
       const own = answers.filter(({ client }) => probes.has(client) === (log === ofProbes));
-      if (own.length + log.byEnd.size === 0) return [];
+      if (own.length === 0 && failures.length === 0) return [];
       const outcomes = new Outcomes(log, own);
       const lastLoss = outcomes.lossIn(Math.max(0, log.windows.count - TENTH));
-      if (log.byEnd.size === 0) return { lastLoss, recoveries: [] };
+      if (failures.length === 0) return { lastLoss, recoveries: [] };
       const usual = outcomes.usualLoss(all[0]?.start ?? period.end);
-      if (log === ofUsers) longestIncident = outcomes.longestIncident(usual, all.length > 0);
+      const rate = sum(outcomes.made) / (period.end - period.start);
+      const course = { outcomes, failures, usual, incidents: incidentsOf(log, { rate, usual }) };
+      if (log === ofUsers) longestIncident = longestIncidentOf(course, all.length > 0);
       if (all.length === 0) return { lastLoss, recoveries: [] };
       const failure = finalFailure(outcomes, all, usual);
       const measure = log === ofProbes ? ('time' as const) : ('requests' as const);
-      return { lastLoss, recoveries: recoveryTimes(outcomes, all, usual), failure: failure && { measure, ...failure } };
+      return { lastLoss, recoveries: recoveryTimes(course, all), failure: failure && { measure, ...failure } };
     });
     const lastLoss = states[0]?.lastLoss;
     const recoveries = states.flatMap((state) => state.recoveries);

@@ -101,6 +101,8 @@ export interface MetricFamily<Run = unknown, Summarized = unknown> {
   duplicateShare?(summary: Summarized): number;
   /** For a service with an objective: its limit of time. */
   objectiveSeconds?(summary: Summarized): number | undefined;
+  /** The share of its work that must meet that limit. */
+  objectiveShare?(summary: Summarized): number | undefined;
   /** For a service that divides its keys into ranges: the busiest range's share of the requests. */
   hottestRange?(summary: Summarized): number | undefined;
   /** Sentences about what went wrong with a service. The terminal shows them first, and never leaves out their table. */

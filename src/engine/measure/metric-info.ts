@@ -15,7 +15,7 @@ const NUMBER = means('number', 'neither');
 const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] = [
   [/^availability\.\w+\.attempted$/, means('count', 'neither')],
   [/^availability\.\w+\.ok$/, means('count', 'higher')],
-  [/^availability\.\w+\.(failed|unknown)$/, means('count', 'lower')],
+  [/^availability\.\w+\.(lost|failed|unknown)$/, means('count', 'lower')],
   [/^(availability|rareEvents)\..*nines$/, means('number', 'higher')],
   [/^(availability|rareEvents)\..*downtimeSecondsPerYear$/, means('seconds', 'lower')],
   [/^(availability|windowedUserUptime)\./, means('share', 'higher')],

@@ -20,6 +20,10 @@ import type { RareDowntime } from './rare-events/rare-events-summary.ts';
 import { repairMetrics } from './repair/repair-metrics.ts';
 import type { AvailabilityEstimate, Quantiles, Summary } from './result.ts';
 
+/** All failed requests, and the part of them that is known to have had no effect, which leaves out most timeouts. */
+export const FAILED_REQUESTS = 'availability.requests.lost';
+export const DEFINITE_FAILURES = 'availability.requests.failed';
+
 /** Undefined if it was not measured. Where nothing failed for a reason, or was repaired in a way, that is none and not unknown. */
 export const lookUpMetric = (summary: Summary, path: string): number | undefined =>
   metricsOf(summary).get(path) ?? (isZeroIfAbsent(path) || isRepairCount(summary, path) ? 0 : undefined);
@@ -35,7 +39,7 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   if (requests !== undefined) {
     addAvailability(metrics, 'availability.requests', requests);
     const { attempted, ok, failed, unknown } = requests;
-    addAll(metrics, 'availability.requests', { attempted, ok, failed, unknown });
+    addAll(metrics, 'availability.requests', { attempted, ok, lost: failed + unknown, failed, unknown });
   }
   if (userUptime !== undefined) addAvailability(metrics, 'availability.userUptime', userUptime);
   if (summary.finalState?.answered !== undefined) metrics.set(ANSWERED_AT_END, summary.finalState.answered);

@@ -287,7 +287,10 @@ export interface Summary {
 
 export interface ExpectationOutcome {
   readonly expression: string;
+  /** The value that was compared with the limit. */
   readonly value: number | null;
+  /** In the unit of `value`. Absent before 0.9.0. */
+  readonly limit?: number;
   readonly pass: boolean;
   /** The runs can neither confirm nor refute it: the interval is withheld, or unvisited states or a sample's error change the answer. `pass` is false. */
   readonly undecided?: true;
@@ -297,7 +300,9 @@ export interface ExpectationOutcome {
   readonly withTimeouts?: true;
   /** The limit lies within the 95 % interval of the value, so other seeds may give the other outcome. */
   readonly withinInterval?: true;
-  /** The value is the total of this many runs, where summaries show the amount per run. Absent for one run, and for a total of 0. */
+  /** The value is an amount of one run: the mean of the runs, or the expected one of an estimate. Absent for 0, and before 0.9.0. */
+  readonly isPerRun?: true;
+  /** The value is the total of this many runs. Since 0.9.0 it is that only if the total meets the limit, and the amount per run does not. */
   readonly totalOfRuns?: number;
   /** There is no value, because the metric does not cover skipped time. */
   readonly skipped?: true;

@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { isAmount } from '../../engine/measure/combine/combining-rules.ts';
 import { metricInfo } from '../../engine/measure/metric-info.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { Result, RunResult } from '../../engine/measure/result.ts';
@@ -16,6 +17,7 @@ import type { PageAssets } from '../../report/html/document.ts';
 import { renderPage } from '../../report/html/render-page.ts';
 import { resultMethods } from '../../report/methods.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
+import { judgedValues } from '../../simulation/expectation.ts';
 import { jsonParts } from './json.ts';
 import { readBuilt } from './read-built.ts';
 import { drawOrThrow, drawOrWarn, type TryDrawing } from './try-drawing.ts';
@@ -86,14 +88,23 @@ export async function writePage(
   return page !== undefined;
 }
 
-function metricsToCsv({ summary }: Result): string {
+/** `value` is that of the summary, and `compared_value` that of expectations and comparisons. */
+export function metricsToCsv({ summary, runs, scenario }: Result): string {
+  const runCount = runs.length || scenario.runs;
+  const judged = judgedValues(summary, runCount);
   // The first release, which has no errors by service, did not count these. They would read as 0.
   const isUnknown = (metric: string): boolean =>
     summary.errorsByService === undefined && /^latency\..*\.unanswered$|^pools\..*\.(calls|unfinished)$/.test(metric);
   const rows = [...metricsOf(summary)]
     .filter(([metric]) => !isUnknown(metric))
-    .map(([metric, value]) => ({ metric, value, unit: metricInfo(metric).unit }));
-  return chartToCsv({ columns: ['metric', 'value', 'unit'], rows });
+    .map(([metric, value]) => ({
+      metric,
+      value,
+      unit: metricInfo(metric).unit,
+      total_of_runs: isAmount(metric) ? runCount : null,
+      compared_value: judged(metric) ?? null,
+    }));
+  return chartToCsv({ columns: ['metric', 'value', 'unit', 'total_of_runs', 'compared_value'], rows });
 }
 
 /** Returns the page's name; undefined for a scenario that cannot be read a second time. */

@@ -22,7 +22,7 @@ import { loadSweep, serviceOfLatency } from '../../simulation/compare/saturation
 import type { Quantity } from '../pictures/picture.ts';
 import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import { axisTitle, quantityOfAxis, valueLabel } from './axis-words.ts';
-import { comparedMetric, goalText, requirementsText } from './compared-metric.ts';
+import { comparedMetric, goalText, limitsOn, requirementsText } from './compared-metric.ts';
 import { valueText } from './value-words.ts';
 
 export interface ChartAxis {
@@ -181,7 +181,7 @@ export function chartData(comparison: Comparison): ChartData {
         ...(isHarmMetric(info) ? means.flatMap((mean, variant) => (mean?.mean ? variant : [])) : []),
         ...missedIn(info.name),
       ],
-      limits: limits.flatMap((limit) => (limit.metric === info.name ? limit.value : [])),
+      limits: limitsOn(info.name, comparison.goal),
       ...(!goal && winner?.catches.some((each) => each.metric === info.name) && { caught: winner.variant }),
       ...((info.asked || differing.includes(metric)) && rankedParts(comparison, metric)),
     };

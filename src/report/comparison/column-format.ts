@@ -2,6 +2,7 @@
 import type { Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
 import { RESOLUTION } from '../../simulation/compare/paired-difference.ts';
 import { atLeast } from '../format.ts';
+import { keepingSides } from '../near-limits.ts';
 
 export interface ColumnFormat {
   /** `316 ms`, `≥ 1.2 s`, `99.97 %`. */
@@ -73,7 +74,12 @@ function halfWidth({ mean, ci95, openTail }: Interval): number {
   return half > NOISE * Math.abs(mean) && Number.isFinite(half) ? half : 0;
 }
 
-export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interval | null)[]): ColumnFormat {
+/** `limits`: those of a goal. No value is rounded onto or across one. */
+export function columnFormat(
+  unit: MetricInfo['unit'],
+  column: readonly (Interval | null)[],
+  limits: readonly number[] = [],
+): ColumnFormat {
   const means = column.flatMap((value) => (value !== null && Number.isFinite(value.mean) ? [value.mean] : []));
   const [suffix, size] = unitFor(
     unit,
@@ -82,7 +88,7 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
   const largest = Math.max(...means) / size;
   const smallest = Math.min(...means.filter((mean) => mean > 0)) / size;
   if (unit === 'seconds' && (largest >= 1000 || smallest < 0.1) && means.length > 1) {
-    const own = (value: Interval): ColumnFormat => columnFormat(unit, [value]);
+    const own = (value: Interval): ColumnFormat => columnFormat(unit, [value], limits);
     return {
       mean: (value) => own(value).mean(value),
       margin: (value) => own(value).margin(value),
@@ -109,7 +115,9 @@ export function columnFormat(unit: MetricInfo['unit'], column: readonly (Interva
   const number = (value: number, of: Interval, isDifference = false): string => {
     if (value === Infinity) return '∞';
     if (value === 0 || (unit === 'share' && value === 1)) return String(value / size);
-    const text = withDecimals(value / size, decimalsOf(of, isDifference));
+    const usual = decimalsOf(of, isDifference);
+    const decimals = keepingSides(of.mean / size, isDifference ? [] : limits.map((limit) => limit / size), usual);
+    const text = withDecimals(value / size, decimals);
     return halfWidth(of) === 0 && (unit !== 'money' || Number.isInteger(value)) && text.includes('.')
       ? text.replace(/\.?0+$/, '')
       : text;

@@ -3,6 +3,7 @@
 import { isCensoredByTimeouts } from '../../engine/measure/timed-out-latency.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
 import type { Comparison, MetricInfo } from '../../simulation/compare/comparison.ts';
+import { limitOf } from '../../simulation/compare/goal/goal.ts';
 import { formatWhole } from '../format.ts';
 import { metricTitle } from '../metric-title.ts';
 import { plain } from '../text/typeset.ts';
@@ -28,6 +29,11 @@ const COUNTS: readonly (readonly [metrics: RegExp, sentence: string])[] = [
     /^availability\.requests(\.nines)?$/,
     'The success rate is the share of the requests that succeeded within their timeout, after all retries.',
   ],
+  [/^availability\.requests\.lost$/, 'Failed requests are those that got an error or timed out, after all retries.'],
+  [
+    /^availability\.requests\.failed$/,
+    'Definite failures are the failed requests that are known to have had no effect, such as error replies.',
+  ],
   [/^availability\.time(\.nines)?$/, 'Availability by time is the share of the time in which probes succeeded.'],
   [
     /^failover\..*\b(mean|p\d+|max)$/,
@@ -37,9 +43,13 @@ const COUNTS: readonly (readonly [metrics: RegExp, sentence: string])[] = [
   [/^cost\.perYear$/, 'Cost is the price of all machines for a year.'],
 ];
 
+/** The limits that a goal sets for a metric. */
+export const limitsOn = (metric: string, goal: Comparison['goal']): number[] =>
+  (goal?.parts ?? []).map(limitOf).flatMap((limit) => (limit.metric === metric ? limit.value : []));
+
 /** `metric`: an index into the metrics of the comparison. */
 export function comparedMetric(
-  { metrics, variants }: Pick<Comparison, 'metrics' | 'variants'>,
+  { metrics, variants, goal }: Pick<Comparison, 'metrics' | 'variants' | 'goal'>,
   metric: number,
 ): ComparedMetric {
   const { name, unit, better } = metrics[metric];
@@ -56,6 +66,7 @@ export function comparedMetric(
     format: columnFormat(
       unit,
       variants.map(({ means }) => means[metric]),
+      limitsOn(name, goal),
     ),
   };
 }

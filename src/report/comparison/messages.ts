@@ -1,6 +1,8 @@
 /** The notes that accompany the answer of a comparison. */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
+import { isAmount } from '../../engine/measure/combine/combining-rules.ts';
+import { DEFINITE_FAILURES, FAILED_REQUESTS } from '../../engine/measure/metrics.ts';
 import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { isFixedPrice } from '../../simulation/compare/findings/against-reference.ts';
@@ -18,6 +20,8 @@ import { seedValues } from '../../simulation/compare/pooling/seed-values.ts';
 import { levelOf } from '../../simulation/compare/rank.ts';
 import { stageAfter } from '../../simulation/compare/seed-stages.ts';
 import { SEED_STAGES } from '../../simulation/compare/sequential.ts';
+import { evaluateExpectation } from '../../simulation/expectation.ts';
+import { leftOutTimeouts } from '../../simulation/expectation-warnings.ts';
 import { assumptionSentences } from '../assumption-messages.ts';
 import { formatFigure } from '../format.ts';
 import { type IntervalNote, WHY_OPEN, withheldSentences } from '../interval-messages.ts';
@@ -106,18 +110,28 @@ export function variantNames(comparison: Comparison, some: readonly number[]): s
   return names.length > NAMES_MAX ? `${some.length} of ${comparison.variants.length} variants` : names.join('; ');
 }
 
-/** The picture shows who misses a requirement, and the answer who violates an invariant. Most candidates for remedies miss what the scenario misses. */
-const expectationNotes = (comparison: Comparison): IntervalNote[] =>
-  (comparison.remedies || !answersByRank(comparison) ? [] : comparison.expectations).flatMap(
-    ({ expression, missedBy, undecidedBy }) => [
-      ...(missedBy.length > 0 && expression !== UNBROKEN.expression
-        ? [{ text: `Misses ${expression}: ${variantNames(comparison, missedBy)}.`, isWarning: false }]
-        : []),
-      ...(undecidedBy
-        ? [{ text: `May miss ${expression}: ${variantNames(comparison, undecidedBy)}.`, isWarning: true }]
-        : []),
-    ],
-  );
+/**
+ * The picture of a ranking shows who misses a requirement, and the answer who violates an invariant. Conditions are not ranked, so
+ * there a miss is a warning. Most candidates for remedies miss what the scenario misses.
+ */
+function expectationNotes(comparison: Comparison): IntervalNote[] {
+  if (comparison.remedies || !answersByRank(comparison)) return [];
+  const { pictured, boundaries } = findingsOf(comparison);
+  const isShown = comparison.changes || boundaries || hasBest(comparison, metricIndex(comparison, pictured));
+  return comparison.expectations.flatMap(({ expression, missedBy, undecidedBy, requirement }) => [
+    ...(missedBy.length > 0 && expression !== UNBROKEN.expression
+      ? [
+          {
+            text: `Misses ${expression}: ${variantNames(comparison, missedBy)}.`,
+            isWarning: !isShown && requirement !== undefined,
+          },
+        ]
+      : []),
+    ...(undecidedBy
+      ? [{ text: `May miss ${expression}: ${variantNames(comparison, undecidedBy)}.`, isWarning: true }]
+      : []),
+  ]);
+}
 
 /** A ranking rules variants out by their means, and ignores the objective. A boundary has its own verdicts. */
 function goalNotes(comparison: Comparison): IntervalNote[] {
@@ -140,6 +154,41 @@ function goalNotes(comparison: Comparison): IntervalNote[] {
   ];
 }
 
+/** For a comparison that ranks by the definite failures, or limits them. */
+function timeoutNotes(comparison: Comparison): IntervalNote[] {
+  const { metrics, variants, goal } = comparison;
+  const isUsed =
+    metrics[metricIndex(comparison, DEFINITE_FAILURES)]?.asked ||
+    goal?.parts.some(({ metric }) => metric === DEFINITE_FAILURES);
+  const unknown = metricIndex(comparison, 'availability.requests.unknown');
+  const most = variants.reduce((largest, { means }) => Math.max(largest, means[unknown]?.mean ?? 0), 0);
+  if (!isUsed || most === 0) return [];
+  const advice = metrics.some(({ name, precedes }) => precedes && name === findingsOf(comparison).pictured)
+    ? `The ranking is by all failed requests. To change that, name both metrics: ${DEFINITE_FAILURES}, then ${FAILED_REQUESTS}.`
+    : `${FAILED_REQUESTS} counts all failed requests.`;
+  return [{ text: `Definite failures leave out up to ${leftOutTimeouts(most)}. ${advice}`, isWarning: true }];
+}
+
+/** `run` passes a limit that only the total of its runs meets, and a comparison does not. */
+function totalNotes(comparison: Comparison): IntervalNote[] {
+  const { goal, variants, method } = comparison;
+  if (method?.name === 'incidents') return [];
+  return (goal?.parts ?? []).flatMap((part) => {
+    const metric = metricIndex(comparison, part.metric);
+    const isMet = (factor: (runs: number) => number): boolean =>
+      variants.some(({ means, runs }) => {
+        const mean = means[metric]?.mean;
+        return evaluateExpectation(part, () => mean && mean * factor(runs)).pass;
+      });
+    return isAmount(part.metric) && isMet((runs) => runs) && !isMet(() => 1)
+      ? {
+          text: `The limit of ${part.expression} applies to one run, and not to the total of all seeds.`,
+          isWarning: true,
+        }
+      : [];
+  });
+}
+
 const claimNotes = (comparison: Comparison): IntervalNote[] =>
   (findingsOf(comparison).claims ?? []).flatMap(({ text, verdict }) =>
     verdict === 'undecided' ? { text: `The runs cannot confirm the file's claim ${text}.`, isWarning: true } : [],
@@ -151,6 +200,8 @@ export const answerNotes = (comparison: Comparison): IntervalNote[] => [
   ...claimNotes(comparison),
   ...expectationNotes(comparison),
   ...goalNotes(comparison),
+  ...timeoutNotes(comparison),
+  ...totalNotes(comparison),
   ...failureNotes(comparison),
   ...referenceNotes(comparison),
   ...(comparison.remedies

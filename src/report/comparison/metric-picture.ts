@@ -31,13 +31,13 @@ interface Entries {
 
 /** `most`: the number of further columns. Bad values and differing families get theirs in any case, and a column whose values do not differ gets none. */
 function entriesOf(data: ChartData, metric: number, shown: readonly number[], most: number): Entries {
-  const { name, unit, means, subject } = data.metrics[metric];
-  const format = columnFormat(unit, means);
+  const { name, unit, means, subject, limits } = data.metrics[metric];
+  const format = columnFormat(unit, means, limits);
   const differing = data.sides
     .filter((side) => side !== metric)
     .map((side) => {
       const other = data.metrics[side];
-      const { mean } = columnFormat(other.unit, other.means);
+      const { mean } = columnFormat(other.unit, other.means, other.limits);
       return {
         ...other,
         isFamily: data.differing.includes(side),
@@ -218,7 +218,7 @@ function gridPicture(data: ChartData, view: PictureView): GridPicture {
     title: data.axes[axis].title,
     texts: data.axes[axis].values.map(({ text }) => text),
   });
-  const format = columnFormat(metric.unit, means);
+  const format = columnFormat(metric.unit, means, metric.limits);
   const hasGreen = places.some(({ variant }) => markOf(data, view.metric, variant).emphasis === 'bold');
   const greenText = hasGreen ? `, and green ${data.goal ? 'meets the goal' : 'is best'}` : '';
   return {

@@ -81,7 +81,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
   };
   const sorted = places.toSorted((a, b) => settingOf(a.variant) - settingOf(b.variant));
   const styles = stylesOfSeries(data, view, arranged);
-  const format = columnFormat(metric.unit, means);
+  const format = columnFormat(metric.unit, means, metric.limits);
   // Along a condition, the strip names the winners. Beside the line of a goal, only the boundary and the open points need a word.
   const markAt = (variant: number): string => {
     const { isUnmet, goal } = data.variants[variant];

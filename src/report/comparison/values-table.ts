@@ -20,7 +20,7 @@ export function valuesTable(comparison: Comparison): Html {
   const live = variedAxes(axes);
   const asked = metrics
     .flatMap((info, index) =>
-      info.asked || differing.includes(index) ? [{ ...comparedMetric({ metrics, variants }, index), index }] : [],
+      info.asked || differing.includes(index) ? [{ ...comparedMetric(comparison, index), index }] : [],
     )
     .slice(0, COLUMNS_MAX);
   const rows = variants.slice(0, ROWS_MAX).map(({ at, means }) => [

@@ -4,7 +4,9 @@ import { FINAL_FAILURES, type LossMeasure } from '../../engine/measure/causes/me
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { Result } from '../../engine/measure/result.ts';
-import { formatCount, formatOutcome, formatSeconds, formatWhole } from '../format.ts';
+import { formatOutcome } from '../expectation-value.ts';
+import { formatCount, formatSeconds, formatWhole } from '../format.ts';
+import { besideLimit } from '../near-limits.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
 import type { RunFindings, WorkFinding } from './findings.ts';
 import type { HarmFinding } from './harm-findings.ts';
@@ -107,10 +109,14 @@ function missedObjective({ service, objective }: HarmFinding, { summary }: Resul
   const services = summary.system?.services ?? {};
   const needsName =
     service && Object.values(services).filter(({ kind }) => kind === services[service]?.kind).length !== 1;
+  const share =
+    roughPercent(missed) === roughPercent(allowed)
+      ? `${besideLimit(missed, allowed, 0.01, 1)} %`
+      : roughPercent(missed);
   const ofMessages = `of the messages were not done${withinSeconds ? ` within ${formatSeconds(withinSeconds)}` : ''}`;
   return {
     label: needsName ? `Missed objective (${service})` : 'Missed objective',
-    value: `${roughPercent(missed)} ${service === undefined ? `of the requests ${ways.filter(Boolean).join(' or ')}` : ofMessages}`,
+    value: `${share} ${service === undefined ? `of the requests ${ways.filter(Boolean).join(' or ')}` : ofMessages}`,
     note: `${digits(100 * allowed, 6)} % allowed`,
   };
 }
@@ -130,7 +136,7 @@ export function harmNumber(harm: HarmFinding, result: Result): KeyNumber | undef
   const missed = outcome && {
     label: 'Missed expectation',
     value: outcome.expression,
-    note: `measured ${formatOutcome(outcome)}`,
+    note: `measured ${formatOutcome(outcome, result)}`,
   };
   return missedObjective(harm, result) ?? missed;
 }

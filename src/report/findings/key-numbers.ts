@@ -2,12 +2,12 @@
 
 import { groupBy } from '../../core/group-by.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
-import { findMetric } from '../../engine/measure/metric-families.ts';
+import { askFamilies, findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
 import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
-import type { CombinedValue, Overview, Result } from '../../engine/measure/result.ts';
+import type { CombinedValue, Overview, Result, Summary } from '../../engine/measure/result.ts';
 import { USUAL_MARGINS } from '../../simulation/compare/findings/margins.ts';
-import { formatWhole, quantileTexts } from '../format.ts';
+import { formatSeconds, formatWhole, quantileTexts } from '../format.ts';
 import { percentileRange } from '../interval-messages.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
@@ -95,15 +95,32 @@ function harmNumbers({ harms }: RunFindings, result: Result): MaybeNumber[] {
   ];
 }
 
+/** `service`: the one that has the objective, if it is not the scenario's. */
+function objectiveText(summary: Summary, service: string | undefined): string | undefined {
+  const { share, withinSeconds } =
+    service === undefined
+      ? (summary.objective ?? {})
+      : {
+          share: askFamilies(summary, service, (family, measured) => family.objectiveShare?.(measured)),
+          withinSeconds: askFamilies(summary, service, (family, measured) => family.objectiveSeconds?.(measured)),
+        };
+  const what = service === undefined ? 'requests succeed' : 'messages are done';
+  const within = withinSeconds === undefined ? '' : ` within ${formatSeconds(withinSeconds)}`;
+  return share === undefined ? undefined : `objective: ${digits(100 * share, 9)} % of the ${what}${within}`;
+}
+
 /** The objective that has used most of its budget, if none is missed. */
 function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber {
   if (harms.some(({ objective }) => objective !== undefined)) return undefined;
   const budgets = [...metricsOf(summary)].filter(([name]) => name.endsWith('.budgetUsed'));
   const [most] = budgets.sort((a, b) => b[1] - a[1]);
-  const service = most && findMetric(most[0])?.service;
-  return (
-    most && { label: service ? `Error budget (${service})` : 'Error budget', value: `${roughPercent(most[1])} used` }
-  );
+  if (most === undefined) return undefined;
+  const service = findMetric(most[0])?.service;
+  return {
+    label: service ? `Error budget (${service})` : 'Error budget',
+    value: `${roughPercent(most[1])} used`,
+    note: objectiveText(summary, service),
+  };
 }
 
 /** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. After a brief cause, the recovery is the incident. */
@@ -113,8 +130,6 @@ const OUTLASTING_SHARE = { least: 0.2, most: 0.95 };
 const PARTIAL_OUTAGE = 2;
 /** With less downtime than this share of its length, an incident has spared some zones or probes. */
 const WHOLE_OUTAGE = 0.75;
-/** Failures after this share of the run are in the last bin of its picture. */
-const NEAR_END = 0.995;
 
 const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
 
@@ -174,7 +189,14 @@ function recoveryText(
 ): string | undefined {
   const overlaps = (span: SecondsSpan): boolean =>
     span.startSeconds < incident.endSeconds && span.endSeconds >= incident.startSeconds;
-  const own = causes.filter(({ when }) => when?.seed === seed && overlaps(when));
+  const names = disturbances.filter(overlaps).map(({ name }) => name);
+  // A cause has the time at which its requests ended, which is after the incident if they hung.
+  const own = causes.filter(
+    ({ when, sources = [] }) =>
+      when?.seed === seed &&
+      (overlaps(when) ||
+        (when.startSeconds >= incident.endSeconds && sources.flat().some((name) => names.includes(name)))),
+  );
   if (own.some(({ form }) => form === 'during')) return undefined;
   const sources = own.flatMap((cause) => cause.sources?.flat() ?? []);
   const [last] = disturbances
@@ -214,8 +236,9 @@ function incidentNumbers(
     return [{ label: 'Duration of failures', value: `about ${lengthText(steady)}`, note }];
   if (longest === undefined) return [];
   const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
-  const openFrom = failure?.sinceSeconds ?? NEAR_END * scenario.durationSeconds;
-  const isOpen = longest === ofProbes ? ofProbes?.censored : longest.endSeconds > openFrom;
+  const reachesEnd =
+    longest.endSeconds >= scenario.durationSeconds || longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
+  const isOpen = longest === ofProbes ? ofProbes?.censored : reachesEnd;
   const partial = isLocal && `partial, so it counts as ${roughSeconds(ofProbes.downSeconds)} of downtime`;
   const recovery = !isOpen && overview && recoveryText(longest, causes, overview);
   return [

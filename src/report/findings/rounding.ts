@@ -24,8 +24,9 @@ export const roughPercent = (share: number): string =>
 export const roughAvailability = (share: number, like = share): string =>
   share === 0 ? '0 %' : formatAvailability(share, like < 0.99 ? 1 : undefined);
 
-/** With two digits of what is missing to 100 %. */
+/** With two digits of what is missing to 100 %. From two nines on it is rounded down, as the nines beside it are. */
 export function twoDigitAvailability(share: number): string {
+  if (share >= 0.99) return formatAvailability(share);
   const lost = digits(100 * (1 - share), 2);
   return `${(100 - lost).toFixed(lost === 0 ? 0 : Math.max(0, 1 - Number(lost.toExponential().split('e')[1])))} %`;
 }

@@ -1,9 +1,10 @@
 import type { Result } from '../../engine/measure/result.ts';
+import { formatOutcome } from '../expectation-value.ts';
 import { unmeasuredSentence } from '../findings/cause-tables.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { answerLine, answerWarnings, causeLine } from '../findings/messages.ts';
-import { formatOutcome, holdNumbers } from '../format.ts';
+import { holdNumbers } from '../format.ts';
 import { countOf } from '../interval-messages.ts';
 import { verdictOf } from '../verdict.ts';
 import { type Html, html } from './html.ts';
@@ -30,13 +31,13 @@ function verdictMark(result: Result): Html | undefined {
 const MISSED_MAX = 3;
 
 /** The answer may have one of them. */
-const missedExpectations = ({ harms }: RunFindings, { expectations, rough }: Result): Html[] =>
-  expectations
+const missedExpectations = ({ harms }: RunFindings, result: Result): Html[] =>
+  result.expectations
     .filter(({ pass, expression }) => !pass && expression !== harms[0]?.measure)
     .slice(0, MISSED_MAX)
     .map(
       (outcome) =>
-        html`<p class="missed"><code>${outcome.expression}</code> ${outcome.value === null ? '' : 'measured '}${formatOutcome(outcome, rough !== undefined)}</p>`,
+        html`<p class="missed"><code>${outcome.expression}</code> ${outcome.value === null ? '' : 'measured '}${formatOutcome(outcome, result)}</p>`,
     );
 
 function numberRow(findings: RunFindings, result: Result): Html {

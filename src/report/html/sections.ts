@@ -2,7 +2,8 @@
 
 import { AVAILABILITY_DEFINITIONS } from '../../engine/measure/metric-info.ts';
 import type { Result, ScenarioText } from '../../engine/measure/result.ts';
-import { formatCount, formatOutcome, formatSeconds, holdNumbers } from '../format.ts';
+import { formatOutcome } from '../expectation-value.ts';
+import { formatCount, formatSeconds, holdNumbers } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { coverageSentence, simulatedSentence } from '../messages.ts';
 import { resultMethods } from '../methods.ts';
@@ -22,7 +23,7 @@ export function expectationsTable(result: Result): Html | undefined {
   };
   return renderItems(result.expectations, [
     ['expected', expected, 'text'],
-    ['measured', (outcome) => formatOutcome(outcome, result.rough !== undefined)],
+    ['measured', (outcome) => formatOutcome(outcome, result)],
   ]);
 }
 

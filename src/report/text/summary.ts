@@ -7,6 +7,7 @@ import type {
   ExpectationOutcome,
   Result,
 } from '../../engine/measure/result.ts';
+import { formatOutcome } from '../expectation-value.ts';
 import { availabilityOf, isYearly } from '../findings/availability-finding.ts';
 import { causeTables, leaderByRequests, unmeasuredSentence } from '../findings/cause-tables.ts';
 import { findingsOf } from '../findings/findings.ts';
@@ -18,7 +19,6 @@ import {
   formatInterval,
   formatMeasuredTime,
   formatNines,
-  formatOutcome,
   formatSeconds,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
@@ -124,9 +124,7 @@ function expectationSection(result: Result, paint: Paint, isBrief: boolean): Sec
   const lines = align(
     shown.map((expectation) => [
       plain(expectation.expression, 48),
-      isBrief && expectation.pass && expectation.value === 0
-        ? ''
-        : formatOutcome(expectation, result.rough !== undefined),
+      isBrief && expectation.pass && expectation.value === 0 ? '' : formatOutcome(expectation, result),
     ]),
     ['left', 'left'],
   );

@@ -61,6 +61,8 @@ const compileOne = (
   if (unit === undefined) return undefined;
   if (!hasProbe && /^availability\.time\b/.test(metric))
     reporter.warn(spanWithin(written, metricAt, metric.length), messages.timeWithoutProbe(metric));
+  if (!hasProbe && /^(downtime\.|incidents$)/.test(metric))
+    reporter.warn(spanWithin(written, metricAt, metric.length), messages.downtimeWithoutProbe(metric));
   const read = readMetricValue(unit, value);
   if ('message' in read) {
     return reporter.report(

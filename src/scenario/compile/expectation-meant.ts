@@ -1,5 +1,6 @@
 /** The expectation that a phrase in plain English stands for: `error rate < 0.1%`, `p99 < 200ms`, `no stale reads`. */
 import { parseShare } from '../../core/units/parse-quantity.ts';
+import { FAILED_REQUESTS } from '../../engine/measure/metrics.ts';
 
 export interface ExpectationContext {
   readonly metrics: readonly string[];
@@ -14,7 +15,7 @@ const FORBIDDEN: readonly (readonly [phrase: RegExp, metric: string])[] = [
   [/stale/, 'staleReads'],
   [/data loss|lost (data|writes?)|durab/, 'lostWrites'],
   [/violation|invariant|split.?brain|safe|one leader/, 'violations'],
-  [/error|fail/, 'errors'],
+  [/error|fail/, FAILED_REQUESTS],
 ];
 
 const withEnd = (metrics: readonly string[], end: string): string | undefined =>
@@ -40,8 +41,8 @@ export function expectationMeant(text: string, { metrics, hasProbe }: Expectatio
   if (/^(availability|uptime)$/.test(phrase))
     return `availability.${hasProbe ? 'time' : 'requests'} ${operator} ${value}`;
   if (/^success( rate| ratio)?$/.test(phrase)) return `availability.requests ${operator} ${value}`;
-  if (phrase === 'downtime' && hasProbe)
-    return `downtime.seconds ${operator} ${value}, which limits the total of all runs`;
+  if (phrase === 'downtime' && hasProbe) return `downtime.seconds ${operator} ${value}`;
+  if (/^(failed( requests)?|failures)$/.test(phrase)) return `${FAILED_REQUESTS} ${operator} ${value}`;
   const allowed = /^(error|failure)s? (rate|ratio)$/.test(phrase) && complementOf(value);
   if (allowed) return `availability.requests ${OPPOSITES[operator] ?? operator} ${allowed}`;
   const [, statistic] = /^(?:latency[ .])?(p50|p90|p99|p999|mean|max)(?:[ .]latency)?$/.exec(phrase) ?? [];

@@ -63,7 +63,7 @@ const RARE_EVENTS = [
   ...['unavailability', 'unavailability.ci95.lo', 'unavailability.ci95.hi', 'unavailability.relativeError'],
   ...['nines', 'downtimeSecondsPerYear', 'incidentsPerYear'],
 ];
-const COUNTS = ['attempted', 'ok', 'failed', 'unknown'];
+const COUNTS = ['attempted', 'ok', 'lost', 'failed', 'unknown'];
 const LOAD = ['mean', 'stddev', 'cv', 'peakToMean', 'jain', 'gini'];
 /** Powers of two of a second, as `engine/measure/availability/by-user.ts` takes them; up to a year and beyond. */
 const WINDOWS: number[] = [];

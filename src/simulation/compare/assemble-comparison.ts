@@ -8,6 +8,7 @@ import type { RunSampling } from '../../engine/measure/fast-forward/sampling-err
 import type { IncidentSizes, SetTimeLoss } from '../../engine/measure/intervals/run-losses.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricInfo } from '../../engine/measure/metric-info.ts';
+import { DEFINITE_FAILURES, FAILED_REQUESTS } from '../../engine/measure/metrics.ts';
 import type { CompareAxis, CompareChange } from '../../scenario/compare-spec.ts';
 import type { Expectation, Scenario } from '../../scenario/scenario.ts';
 import { assumptionsOf } from '../assumptions.ts';
@@ -150,8 +151,16 @@ function compareVariants(
   const losses = lostDataAmong(
     context.metrics.length > 0 || context.changes ? [] : [...measured.byAll, ...measured.bySome],
   );
+  const requested = wantedMetrics(context, measured);
+  // A variant whose requests all time out has no definite failure, and must not win by that.
+  const hidesTimeouts =
+    context.changes === undefined &&
+    requested.includes(DEFINITE_FAILURES) &&
+    !requested.includes(FAILED_REQUESTS) &&
+    runs.some(({ metrics }) => metrics[FAILED_REQUESTS] > metrics[DEFINITE_FAILURES]);
   const wanted = [
-    ...wantedMetrics(context, measured),
+    ...requested,
+    ...(hidesTimeouts ? [FAILED_REQUESTS] : []),
     ...losses.filter((name) => runs.some(({ metrics }) => metrics[name] > 0)),
     ...added,
   ];
@@ -160,7 +169,11 @@ function compareVariants(
     until === undefined ? wanted : [...wanted, until.metric],
   ).map((info): MetricInfo => {
     const step = stepOf(info.name, scenarios, runs);
-    return step === undefined ? info : { ...info, step };
+    return {
+      ...info,
+      ...(step !== undefined && { step }),
+      ...(hidesTimeouts && info.name === FAILED_REQUESTS && { precedes: DEFINITE_FAILURES }),
+    };
   });
   const estimates =
     context.availabilities ??

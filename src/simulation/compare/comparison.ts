@@ -243,6 +243,8 @@ export interface MetricInfo {
   /** `neither`: more is not better nor worse. */
   readonly better: 'lower' | 'higher' | 'neither';
   readonly asked: boolean;
+  /** The comparison has added it, and it answers before this requested metric, which counts only a part of it. */
+  readonly precedes?: string;
   /** The smallest change of the metric in one run, where it is known. */
   readonly step?: number;
 }

@@ -11,6 +11,7 @@ import { downtimeSecondsPerYear } from '../../core/statistics/nines.ts';
 import { YEAR } from '../../core/time.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Sums } from '../../engine/measure/metric-family.ts';
+import { FAILED_REQUESTS } from '../../engine/measure/metrics.ts';
 import { measureOfMetric } from '../expectation.ts';
 import { blindSafeguardsOf } from '../run-warnings.ts';
 import { GROUPS } from '../shortcuts/incidents/count/episode-counts.ts';
@@ -25,7 +26,7 @@ import type { EstimateOfMetric } from './availability-intervals.ts';
 import type { Comparison } from './comparison.ts';
 
 const COMPARED =
-  /^(availability\.(time|requests)(\.(mean|nines|downtimeSecondsPerYear|ci95\.(lo|hi)))?|objective\.(attained|budgetUsed)|cost\.perYear|violations)$/;
+  /^(availability\.(time|requests)(\.(mean|nines|downtimeSecondsPerYear|ci95\.(lo|hi)))?|availability\.requests\.lost|downtime\.seconds|objective\.(attained|budgetUsed)|cost\.perYear|violations)$/;
 
 /** Whether a comparison by incidents has the metric. It must be linear in the samples. */
 export const isComparedByIncidents = (metric: string): boolean =>
@@ -99,6 +100,8 @@ export function estimatedRuns(estimation: Estimation, variant: number): Compared
     const metrics = {
       ...(headline === 'down' && availability('time', 1 - down[group] / seconds)),
       ...(requests > 0 && availability('requests', 1 - lost[group])),
+      'downtime.seconds': down[group],
+      [FAILED_REQUESTS]: requests > 0 ? lost[group] * requests : 0,
       'availability.requests.attempted': requests,
       ...(objective && {
         'objective.attained': 1 - bad[group],

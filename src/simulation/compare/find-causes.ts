@@ -31,7 +31,7 @@ export function findCauses(
   { budget, skip, source, overrides }: CauseOptions = {},
 ): MeasuredCauses | undefined {
   const summary = summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
-  const [worst] = harmsOf({ summary, expectations: evaluateAll(scenario.expect, summary) });
+  const [worst] = harmsOf({ summary, expectations: evaluateAll(scenario.expect, summary, runs.length) });
   if (worst === undefined) return undefined;
   const subject = source && { source, options: { overrides, force: true }, scenario };
   const search = searchOfRuns(scenario, runs, worst.measure, budget, (run) =>

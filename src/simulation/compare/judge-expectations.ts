@@ -1,11 +1,17 @@
 /** Checks the file's expectations against each variant, over all its seeds, as `fivenines run` does. */
 
-import { overAllRuns } from '../../engine/measure/combine/combine-runs.ts';
+import type { ExpectationOutcome } from '../../engine/measure/result.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
-import { evaluateAvailability, evaluateExpectation, isHarm, measureOfMetric } from '../expectation.ts';
+import {
+  dependsOnMissedOutages,
+  evaluateAvailability,
+  evaluateExpectation,
+  isHarm,
+  measureOfMetric,
+} from '../expectation.ts';
 import type { EstimateOfMetric } from './availability-intervals.ts';
 import type { Comparison } from './comparison.ts';
-import { variantValues } from './pooling/variant-values.ts';
+import { type CombinableRun, variantValues } from './pooling/variant-values.ts';
 import type { RunTable } from './run-table.ts';
 
 /** Expected of every scenario, whether its file says so or not. */
@@ -15,6 +21,21 @@ export const UNBROKEN: Expectation = {
   operator: '==',
   value: 0,
 };
+
+/** For a metric other than an availability. An amount is per run. Undefined if no run has the metric. */
+export function evaluateMean(
+  expectation: Expectation,
+  runs: readonly (CombinableRun | undefined)[],
+  availabilities: EstimateOfMetric | undefined,
+): ExpectationOutcome | undefined {
+  const { mean } = variantValues(runs)(expectation.metric);
+  if (mean === null) return undefined;
+  const outcome = evaluateExpectation(expectation, () => mean.mean, mean.censored);
+  const seconds = runs.find(Boolean)?.metrics.virtualSeconds ?? 0;
+  return dependsOnMissedOutages(expectation, availabilities?.('availability.time'), seconds)
+    ? { ...outcome, pass: false, undecided: true }
+    : outcome;
+}
 
 /** Leaves out the expectations about metrics that no variant has. `estimates` is by variant. See `CompareSpec.disqualify`. */
 export function judgeExpectations(
@@ -31,8 +52,7 @@ export function judgeExpectations(
     const outcomes = table.map((runs, variant) => {
       const estimate = estimates[variant]?.(name);
       if (measure !== undefined) return estimate && evaluateAvailability(expectation, measure, estimate);
-      const { mean, ...own } = variantValues(runs)(name);
-      return mean && evaluateExpectation(expectation, () => overAllRuns(own, mean), mean.censored);
+      return evaluateMean(expectation, runs, estimates[variant]);
     });
     const missedBy = outcomes.flatMap((outcome, variant) =>
       outcome?.pass === false && !outcome.undecided ? [variant] : [],

@@ -3,7 +3,7 @@
  * The budget is counted in events, so the number of seeds depends on neither the machine nor `--jobs`.
  */
 
-import { isOverAllRuns } from '../../engine/measure/combine/combining-rules.ts';
+import { isMaximum } from '../../engine/measure/combine/combining-rules.ts';
 import { sumOf } from '../shortcuts/incidents/sums.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
 import type { ChangeRanking, Comparison, RankedChange } from './comparison.ts';
@@ -35,9 +35,9 @@ export const workOf = (runs: readonly Pick<ComparedRun, 'events'>[]): number =>
 
 export const stageAfter = (seeds: number): number | undefined => SEED_STAGES.find((stage) => stage > seeds);
 
-/** An expectation such as `incidents <= 3` counts over all runs, and would mean something else with more of them. */
+/** An expectation about a maximum covers all runs, and would mean something else with more of them. */
 export const mayAddSeeds = ({ statesRuns, scenarios }: Pick<Variants, 'statesRuns' | 'scenarios'>): boolean =>
-  !statesRuns && scenarios[0].expect.every(({ metric, value }) => value === 0 || !isOverAllRuns(metric));
+  !statesRuns && scenarios[0].expect.every(({ metric, value }) => value === 0 || !isMaximum(metric));
 
 function hasEnoughSeeds({ seeds, metrics }: Comparison, metric: number, isClear: boolean): boolean {
   const isAvailability = /^(availability|objective|downtime)\./.test(metrics[metric].name);

@@ -26,7 +26,7 @@ it.each([
 it('can be expected, and is the mean of the runs', () => {
   const lasting = web('faults: [{pause: nodes of web, at: 50s, for: 60s}]\nexpect: [answeredAtEnd >= 99%]');
   const summary = summarize([runScenario(lasting, 1), runScenario(web(''), 2)]);
-  expect(evaluateAll(lasting.expect, summary)).toMatchObject([{ value: 0.5, pass: false }]);
+  expect(evaluateAll(lasting.expect, summary, 1)).toMatchObject([{ value: 0.5, pass: false }]);
 });
 
 it.each([

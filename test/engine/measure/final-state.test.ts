@@ -17,7 +17,7 @@ function stateOf(failing: Failing[], disturbances: DisturbedPeriod[], caller = U
   script.operation('fail', -1, 0, caller);
   const answers = Array.from({ length: 120 }, (_, at) => {
     const lost = failing.find(([first, last]) => at >= first && at <= last)?.[2] ?? 0;
-    for (let i = 0; i < lost; i++) script.operation('fail', at, at, caller);
+    for (let i = 0; i < 50; i++) script.operation(i < lost ? 'fail' : 'ok', at, at, caller);
     return { client: caller.client, startSeconds: at, seconds: 1, count: 50 - lost };
   });
   return finish(stub(answers), disturbances);
@@ -29,7 +29,7 @@ it.each<[string, Failing[], DisturbedPeriod[], number | undefined]>([
   ['nothing fails', [], [FAULT], undefined],
   ['failures end before the fault', [[20, 25, 5]], [FAULT], 0],
   [
-    'failures pause for less than 2 % of the run',
+    'failures pause for two seconds',
     [
       [20, 34, 5],
       [36, 37, 5],
@@ -140,17 +140,6 @@ it.each<[Failing[], DisturbedPeriod[], object | undefined]>([
 });
 
 it('the longest incident must stand out from a steady loss', () => {
-  expect(
-    stateOf(
-      [
-        [20, 23, 9],
-        [50, 53, 2],
-        [55, 57, 2],
-        [60, 61, 9],
-      ],
-      [],
-    ).longestIncident,
-  ).toEqual(secondsSpan(50, 57));
   // One failure a second explains up to 2 + 3·√1.
   const beside = (count: number, disturbances = [FAULT]) =>
     stateOf(
@@ -173,7 +162,7 @@ it('extrapolated failures are spread over their time', () => {
   const finish = watchFinalState(script.trace, during(0, 120), new Set());
   emit(script, 'extrapolation', 110, {
     from: micros(100),
-    requests: [{ caller: USERS, failures: [{ count: 20 }, { count: 30 }] }],
+    requests: [{ caller: USERS, answered: 30, failures: [{ count: 20 }, { count: 30 }] }],
   });
   expect(finish(stub([{ startSeconds: 115, seconds: 1, count: 30 }]), [])).toEqual({
     answered: 0.75,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { metricsOf } from '../../../src/engine/measure/metrics.ts';
 import { summarizeObjective } from '../../../src/engine/measure/objective/objective.ts';
 import { summarize } from '../../../src/engine/measure/summarize.ts';
-import { formatMetric } from '../../../src/report/format.ts';
+import { formatMetric } from '../../../src/report/expectation-value.ts';
 import { compiled, messagesOf } from '../../scenario/describe-system.ts';
 import { runText } from '../service-runtime/run-text.ts';
 

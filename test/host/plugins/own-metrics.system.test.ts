@@ -15,7 +15,7 @@ import type { ReplicationScheme } from '../../../src/algorithms/replication/repl
 import { adoptStoredFamily, storedFamilies } from '../../../src/engine/measure/metric-families.ts';
 import { metricsOf } from '../../../src/engine/measure/metrics.ts';
 import { summarize } from '../../../src/engine/measure/summarize.ts';
-import { formatOutcome } from '../../../src/report/format.ts';
+import { formatOutcome } from '../../../src/report/expectation-value.ts';
 import { withRunNotes } from '../../../src/simulation/compare/run-notes.ts';
 import { evaluateAll } from '../../../src/simulation/expectation.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
@@ -91,7 +91,7 @@ registerReplication(scheme);
 /** Through `expect`, so that the scenario must know the names too. */
 function measure(text: string, ...metrics: string[]): (number | null)[] {
   const scenario = compiled(`${text}\nexpect: [${metrics.map((name) => `policies.${name} > 0`)}]`);
-  return evaluateAll(scenario.expect, summarize([runScenario(scenario, 1, { skip: false })!])).map(
+  return evaluateAll(scenario.expect, summarize([runScenario(scenario, 1, { skip: false })!]), 1).map(
     ({ value }) => value,
   );
 }
@@ -165,8 +165,8 @@ describe('a result', () => {
     ],
   ])('says why the metric is absent after %s', (_, text, metric) => {
     const scenario = compiled(`${text}\nexpect: [policies.${metric} >= 0]`);
-    const [outcome] = evaluateAll(scenario.expect, summarize([runScenario(scenario, 1)]));
-    expect([outcome.pass, formatOutcome(outcome)]).toEqual([false, 'needs --no-skip']);
+    const [outcome] = evaluateAll(scenario.expect, summarize([runScenario(scenario, 1)]), 1);
+    expect([outcome.pass, formatOutcome(outcome, {} as never)]).toEqual([false, 'needs --no-skip']);
   });
 
   it('says so in a comparison too', () => {

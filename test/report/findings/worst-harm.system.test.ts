@@ -182,7 +182,8 @@ describe('recovery', () => {
   it('that the end of the run cuts off is only a number', () => {
     const { answer, numbers } = reportOf(web('{constant: 20/s}', 'faults: [{crash: all nodes, at: 112s}]'));
     expect(answer).toMatch(/of the requests succeeded/);
-    expect(numbers.join('\n')).toMatch(/^Longest incident: (7\.\d|8) s, until the run ends$/m);
+    // The first failed request began one service time before the crash.
+    expect(numbers).toContain('Longest incident: 8.1 s, until the run ends');
   });
 
   it('from a fault of one instant includes failures that begin a little later', () => {

@@ -43,7 +43,8 @@ export function combineRuns(own: RunValues, rareFaults: readonly RareFault[] = [
   const runs = known.length;
   if (runs === 0) return null;
   const statistics = times && poolTimes(times).statistics;
-  const pooled = over === 'sum' ? undefined : statistics?.[over];
+  // A running mean of whole numbers can miss a limit that they meet exactly.
+  const pooled = over === 'sum' ? known.reduce((a, b) => a + b) / runs : statistics?.[over];
   const mark = statistics?.censored?.some((each) => each === over) && { censored: true as const };
   if (over === 'max') return { mean: pooled ?? known.reduce((a, b) => Math.max(a, b)), ci95: null, runs, ...mark };
   if (times && pooled !== undefined && isPercentile(over)) {
@@ -56,6 +57,6 @@ export function combineRuns(own: RunValues, rareFaults: readonly RareFault[] = [
   return { mean: pooled ?? mean, ci95: ci95[1] < Infinity ? [ci95[0] + shift, ci95[1] + shift] : null, runs, ...mark };
 }
 
-/** What a summary has and an expectation limits: the combined value, but the total of a sum. */
+/** What a summary has: the combined value, but the total of a sum. */
 export const overAllRuns = ({ over, values }: RunValues, { mean }: CombinedValue): number =>
   over === 'sum' ? values.reduce<number>((total, value) => total + (value ?? 0), 0) : mean;

@@ -19,7 +19,7 @@ const TIMES = /^(latency\.|failover\.|alerts\.(.+\.)?timeTo(Detect|Reset)\.|repa
 /** The first pattern that fits counts. Any other metric is a mean. */
 const RULES: readonly (readonly [pattern: RegExp, rule: CombiningRule])[] = [
   [/^availability\.requests(\.downtimeSecondsPerYear)?$/, { over: 'mean', weight: 'availability.requests.attempted' }],
-  [/^availability\.requests\.(attempted|ok|failed|unknown)$/, { over: 'sum', fillsZeros: true }],
+  [/^availability\.requests\.(attempted|ok|lost|failed|unknown)$/, { over: 'sum', fillsZeros: true }],
   [/^latency\..*\.unanswered$/, { over: 'sum', fillsZeros: true }],
   [/^downtime\..*\.share$/, { over: 'mean', weight: 'downtime.seconds' }],
   [/^lostRequests\..*\.share$/, { over: 'mean', weight: 'lostRequests' }],
@@ -43,8 +43,11 @@ export function combiningRuleOf(name: string): CombiningRule {
   return RULES.find(([pattern]) => pattern.test(name))?.[1] ?? { over };
 }
 
-/** Whether an expectation about the metric limits its sum or its maximum over all runs, which grows with their number. */
-export const isOverAllRuns = (metric: string): boolean => ['sum', 'max'].includes(combiningRuleOf(metric).over);
+/** A summary has the total of all runs for such a metric. Expectations, goals and comparisons take it per run. */
+export const isAmount = (metric: string): boolean => combiningRuleOf(metric).over === 'sum';
+
+/** Such a metric is the largest value of any run, so it grows with their number. */
+export const isMaximum = (metric: string): boolean => combiningRuleOf(metric).over === 'max';
 
 /** The tail of such a time depends on how often faults occur. That of a failover or a repair does not. */
 export function isTimeOfRequests(name: string): boolean {

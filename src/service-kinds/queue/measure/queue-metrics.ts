@@ -61,6 +61,8 @@ export interface QueueSummary extends Readonly<Record<string, unknown>> {
   readonly misses?: readonly MissCount[];
   /** The objective's limit. Absent in results of earlier releases. */
   readonly withinSeconds?: number;
+  /** The share of the messages that must meet it. Absent before 0.9.0. */
+  readonly objectiveShare?: number;
 }
 
 const total = (misses: readonly MissCount[]): number => misses.reduce((sum, { count }) => sum + count, 0);
@@ -145,7 +147,8 @@ function summarize(runs: readonly RunQueue[], seconds: readonly number[]): Queue
   const summary = aggregateMetrics<RunQueue, QueueSummary>(metrics, runs, seconds, { form: 'intervals' });
   const undrainedRuns = runs.filter((run) => run.isUndrained).length;
   const misses = runs[0].objective && mergeMisses(runs.flatMap(({ objective }) => objective?.misses ?? []));
-  return { ...summary, undrainedRuns, ...(misses && { misses, withinSeconds: runs[0].objective?.withinSeconds }) };
+  const { withinSeconds, share: objectiveShare } = runs[0].objective ?? {};
+  return { ...summary, undrainedRuns, ...(misses && { misses, withinSeconds, objectiveShare }) };
 }
 
 const CAUSE = 'cause\n';
@@ -181,7 +184,7 @@ function describeSums({ missed, ...others }: Sums, runs: number): Partial<QueueS
   return {
     undrainedRuns: 0,
     misses: mergeMisses(misses.filter(({ count }) => count > 0)),
-    ...(withinSeconds > 0 && { withinSeconds }),
+    ...(withinSeconds > 0 && { withinSeconds, objectiveShare: 1 - others.budget / others.judged }),
   };
 }
 
@@ -246,6 +249,7 @@ export const queueFamily: MetricFamily<RunQueue, QueueSummary> = {
   notes,
   warnings,
   objectiveSeconds: ({ withinSeconds }) => withinSeconds,
+  objectiveShare: ({ objectiveShare }) => objectiveShare,
   duplicateShare: (summary) =>
     meanOf(summary, 'duplicates') / (meanOf(summary, 'duplicates') + meanOf(summary, 'processed') || 1),
   charts,

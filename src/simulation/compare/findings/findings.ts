@@ -62,7 +62,11 @@ function candidateMetrics(comparison: Comparison, boundaries: GoalBoundaries | u
   if (changes || writtenAnswer) return [0];
   const names = metrics.flatMap(({ asked, name }) => (asked ? name : []));
   const losses = hasDefaultMetrics ? lostDataAmong(names) : [];
-  const asked = [...new Set([...losses, ...names])].map((name) => metricIndex(comparison, name));
+  const inTurn = names.flatMap((name) => [
+    ...metrics.flatMap((each) => (each.precedes === name ? each.name : [])),
+    name,
+  ]);
+  const asked = [...new Set([...losses, ...inTurn])].map((name) => metricIndex(comparison, name));
   const isSearch = axes.some(({ isSearched }) => isSearched);
   if (goal === undefined || !(hasDefaultMetrics || isSearch)) return asked;
   const ofGoal = limitingParts(goal)
@@ -166,7 +170,7 @@ function bestChange(comparison: Comparison): ComparisonWinner | undefined {
   const variant = changes?.toGoal?.met[0] ?? best?.variant;
   if (variant === undefined) return undefined;
   const found = catchesOf(comparison, 0, variant, [0]);
-  // `expectations` adds up totals over all seeds of a search, and the goal only over those of the file.
+  // `expectations` takes a maximum over all seeds of a search, and the goal only over those of the file.
   const met = goal?.parts.filter((_, i) => goal.variants[variant]?.parts[i].verdict === 'met') ?? [];
   return {
     variant,

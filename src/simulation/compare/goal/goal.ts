@@ -8,8 +8,8 @@ import { studentTQuantile } from '../../../core/maths/student-t-quantile.ts';
 import { createRunningMoments } from '../../../core/statistics/running-moments.ts';
 import { toSeconds, YEAR } from '../../../core/time.ts';
 import { isCensored } from '../../../engine/measure/censored-metrics.ts';
-import { evenlyWeighted, overAllRuns } from '../../../engine/measure/combine/combine-runs.ts';
-import { isOverAllRuns } from '../../../engine/measure/combine/combining-rules.ts';
+import { evenlyWeighted } from '../../../engine/measure/combine/combine-runs.ts';
+import { isMaximum } from '../../../engine/measure/combine/combining-rules.ts';
 import { isPercentile, PERCENTILE_RANKS } from '../../../engine/measure/combine/percentile-interval.ts';
 import type { RareFault } from '../../../engine/measure/combine/rare-faults.ts';
 import { sharesAbove } from '../../../engine/measure/combine/run-times.ts';
@@ -22,7 +22,7 @@ import { evaluateAvailability, evaluateExpectation, measureOfMetric } from '../.
 import { missesOf } from '../../harms-in-order.ts';
 import { meanOf } from '../../shortcuts/incidents/sums.ts';
 import type { EstimateOfMetric } from '../availability-intervals.ts';
-import { UNBROKEN } from '../judge-expectations.ts';
+import { evaluateMean, UNBROKEN } from '../judge-expectations.ts';
 import { RESOLUTION } from '../paired-difference.ts';
 import { mayExceed } from '../pooling/open-tail.ts';
 import type { SeedValues } from '../pooling/seed-values.ts';
@@ -173,8 +173,8 @@ function outcomesOf(
     return [measured, ...ends.map((end) => evaluateAvailability(part, measure, { ...availabilityValue(end), ci95 }))];
   }
 
-  const measured = at(overAllRuns(own, own.mean));
-  const isExact = part.operator === '==' || part.value === 0 || isOverAllRuns(metric);
+  const measured = evaluateMean(part, runs, availabilities) as ExpectationOutcome;
+  const isExact = part.operator === '==' || part.value === 0 || isMaximum(metric);
   if (isExact) return [measured];
   const { mean } = own.mean;
   const blurred = /\.p\d+$/.test(metric) ? [mean * (1 - RESOLUTION), mean * (1 + RESOLUTION)] : [];

@@ -17,7 +17,7 @@ export interface ExaminedRunWithHarms extends ExaminedRun {
 const NO_HARM: OtherHarm = { losses: [], hasTimes: true };
 
 export function examineHarms(run: RunResult, summary: Summary, { expect }: Scenario): ExaminedRunWithHarms {
-  const harms = harmsOf({ summary, expectations: evaluateAll(expect, summary) }).map(({ metric, measure }) => ({
+  const harms = harmsOf({ summary, expectations: evaluateAll(expect, summary, 1) }).map(({ metric, measure }) => ({
     metric,
     measure,
     otherHarm: examinedPartOf(run, measure, expect).otherHarm,

@@ -104,7 +104,8 @@ function trialOf(estimation: Estimation): Required<TrialEvidence> {
     metrics: { ...run.metrics, [COST_METRIC]: cost },
   }));
   const lacking = estimation.scenario.expect.filter(({ metric }) => !isComparedByIncidents(metric));
-  const outcomes = lacking.length === 0 ? [] : evaluateAll(lacking, summarizeEstimate(estimation));
+  const outcomes =
+    lacking.length === 0 ? [] : evaluateAll(lacking, summarizeEstimate(estimation), estimation.scenario.runs);
   return { runs, availabilities: estimatedAvailabilities(estimation), outcomes };
 }
 

@@ -4,7 +4,8 @@ import { aggregateMetrics, summaryOf } from '../../../../src/engine/measure/comb
 import { combineRuns, evenlyWeighted } from '../../../../src/engine/measure/combine/combine-runs.ts';
 import {
   combiningRuleOf,
-  isOverAllRuns,
+  isAmount,
+  isMaximum,
   isTimeOfRequests,
 } from '../../../../src/engine/measure/combine/combining-rules.ts';
 import { percentileInterval } from '../../../../src/engine/measure/combine/percentile-interval.ts';
@@ -37,7 +38,8 @@ it.each([
 });
 
 it('knows totals, and the times of requests', () => {
-  expect(['incidents', 'failover.max', 'failover.p99'].map(isOverAllRuns)).toEqual([true, true, false]);
+  expect(['incidents', 'failover.max', 'failover.p99'].map(isAmount)).toEqual([true, false, false]);
+  expect(['incidents', 'failover.max', 'failover.p99'].map(isMaximum)).toEqual([false, true, false]);
   expect(['latency.web.read.p99', 'stores.db.commitP99', 'failover.p99'].map(isTimeOfRequests)).toEqual([
     true,
     true,

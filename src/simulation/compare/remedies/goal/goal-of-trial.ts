@@ -1,6 +1,6 @@
 /** Judges the goal for the trials of a search, which differ in their seeds and may be estimates. */
 
-import { isOverAllRuns } from '../../../../engine/measure/combine/combining-rules.ts';
+import { isAmount, isMaximum } from '../../../../engine/measure/combine/combining-rules.ts';
 import type { Expectation, Scenario } from '../../../../scenario/scenario.ts';
 import { evaluateExpectation } from '../../../expectation.ts';
 import { availabilitiesOf, rareFaultsIn } from '../../availability-intervals.ts';
@@ -39,15 +39,15 @@ function partOfEstimate(part: Expectation, { runs, availabilities, outcomes }: R
 export function judgeAlone(goal: readonly Expectation[], scenario: Scenario, evidence: TrialEvidence): JudgedGoal {
   const { outcomes, availabilities = availabilitiesOf(scenario, evidence.runs) } = evidence;
   const partOfRuns = (part: Expectation): JudgedPart => {
-    const isTotal = part !== UNBROKEN && isOverAllRuns(part.metric);
-    // A limit such as `incidents <= 3` is for the file's own seeds.
-    const runs = isTotal && part.value !== 0 ? evidence.runs.slice(0, scenario.runs) : evidence.runs;
+    // Each further run is another chance to miss a limit on a maximum, or one of 0 on an amount. The file says how many runs must meet it.
+    const growsWithRuns = isMaximum(part.metric) || (part !== UNBROKEN && part.value === 0 && isAmount(part.metric));
+    const runs = growsWithRuns && part.value !== 0 ? evidence.runs.slice(0, scenario.runs) : evidence.runs;
     const rareFaults = rareFaultsIn(scenario, runs);
     const at = (level: number): JudgedPart => judgeGoal([part], { runs, availabilities, rareFaults }, level).parts[0];
     const judged = at(LEVEL);
-    const lacksSeeds = runs.length < (isTotal ? scenario.runs : PAIRS_MIN);
+    const lacksSeeds = runs.length < (growsWithRuns ? scenario.runs : PAIRS_MIN);
     if (judged.verdict !== 'met')
-      return isTotal && lacksSeeds && part.operator.startsWith('>') ? undecided(judged) : judged;
+      return growsWithRuns && lacksSeeds && part.operator.startsWith('>') ? undecided(judged) : judged;
     // The search adds seeds until a change meets the goal, and each look is another chance for a false success.
     return lacksSeeds ? undecided(judged) : at(levelOf({ isStaged: true }));
   };

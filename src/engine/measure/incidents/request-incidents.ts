@@ -1,0 +1,104 @@
+/**
+ * The incidents that requests see. One begins when its first failed request begins, and ends with the first success after the start of
+ * its last. A pause between failures ends it only if enough requests succeeded in it. No rule depends on the duration of the run.
+ */
+
+import { groupBy } from '../../../core/group-by.ts';
+import { ln } from '../../../core/maths/ln.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
+import { sum } from '../aggregate-runs.ts';
+import type { Period } from '../measured-requests.ts';
+import type { Failures, OutcomeLog } from './outcome-log.ts';
+
+export interface RequestIncident extends Period {
+  /** Its failed requests. */
+  readonly count: number;
+}
+
+export interface Traffic {
+  /** Requests a microsecond, on average. */
+  readonly rate: number;
+  /** The steady share of failures. */
+  readonly usual: number;
+}
+
+/** A system that fails less than this many times as much as at its start has a steady loss. */
+export const WORSE = 2;
+/** If this many failures are expected, there is none in one of a thousand cases. */
+export const MISSING_FAILURES = 7;
+/** A share is taken from about this many requests. */
+export const REQUESTS_PER_SHARE = 50;
+/** A pause below `least`, two of the longest ticks, ends no incident. One above `most` with enough successes ends it, however thin its failures are. */
+export const PAUSE: Readonly<Record<'least' | 'most', Micros>> = { least: 2 * SECOND, most: 10 * SECOND };
+/** Enough successes in a row: the most, or as many as have this chance of a steady loss. */
+const GOOD_IN_A_ROW = { most: 30, least: 3, chance: 0.05 };
+/** An extrapolated span may hold a few failures in hours, which is no incident. */
+const BACKGROUND_LOSS = 0.001;
+
+/** `parts` are in the order of their starts. */
+function joined(parts: readonly Failures[]): Failures {
+  const last = parts.reduce((a, b) => (b.end >= a.end ? b : a));
+  const { start, successesBefore } = parts[0];
+  return { ...last, start, successesBefore, count: sum(parts.map(({ count }) => count)) };
+}
+
+const successesBetween = (a: Failures, b: Failures): number => b.successesBefore - a.successesUntil;
+
+/** `isCut` gets the position of the part after a pause. */
+function cutWhere(parts: readonly Failures[], isCut: (at: number) => boolean): Failures[][] {
+  const pieces: Failures[][] = [];
+  for (const [at, part] of parts.entries()) {
+    if (at === 0 || isCut(at)) pieces.push([]);
+    pieces[pieces.length - 1].push(part);
+  }
+  return pieces;
+}
+
+/** Whether chance explains no pause with so many successes, among `failures` that are this share of their requests. */
+const isRecovery = (successes: number, share: number, failures: number): boolean =>
+  successes * share > MISSING_FAILURES + ln(Math.max(1, failures));
+
+/** Cuts at the pauses that chance does not explain. The thinner side of a pause decides, so an outage keeps its thin aftermath. */
+function cutAtRecoveries(parts: readonly Failures[]): Failures[][] {
+  const all = joined(parts);
+  let before = 0;
+  return cutWhere(parts, (at) => {
+    const previous = parts[at - 1];
+    const next = parts[at];
+    before += previous.count;
+    const after = all.count - before;
+    const share = Math.min(
+      before / (before + previous.successesUntil - all.successesBefore),
+      after / (after + all.successesUntil - next.successesBefore),
+    );
+    return next.start - previous.end > PAUSE.least && isRecovery(successesBetween(previous, next), share, all.count);
+  });
+}
+
+/** The end of the run, if the successes just before it may be only a pause. */
+function endOf(all: Failures, { windows, successes }: OutcomeLog): Micros {
+  const share = all.count / (all.count + all.successesUntil - all.successesBefore);
+  const mayGoOn = windows.end - all.end <= PAUSE.least && !isRecovery(successes - all.successesUntil, share, all.count);
+  return mayGoOn ? windows.end : Math.min(all.nextSuccess, windows.end);
+}
+
+/** In the order of time. Failures that do not stand out from the steady loss are in none. */
+export function incidentsOf(log: OutcomeLog, { rate, usual }: Traffic): RequestIncident[] {
+  // Beside a steady loss, only a block of many requests shows a higher one.
+  const length = Math.max(log.tick, usual > 0 ? REQUESTS_PER_SHARE / rate : 0);
+  const isUnusual = ({ start, end, count }: Failures): boolean => {
+    const steady = Math.max(usual, BACKGROUND_LOSS) * rate * Math.max(end - start, length);
+    return count > WORSE * steady + 3 * Math.sqrt(steady);
+  };
+  const blocks = [...groupBy(log.failures(), ({ start }) => Math.floor(start / length)).values()]
+    .map(joined)
+    .filter(isUnusual);
+  const inARow = Math.max(GOOD_IN_A_ROW.least, Math.min(GOOD_IN_A_ROW.most, GOOD_IN_A_ROW.chance / usual));
+  const longPause = usual > 0 ? Math.max(PAUSE.least, 2 * length) : PAUSE.most;
+  const isOver = (at: number): boolean =>
+    blocks[at].start - blocks[at - 1].end > longPause && successesBetween(blocks[at - 1], blocks[at]) >= inARow;
+  return cutWhere(blocks, isOver)
+    .flatMap((parts) => (usual > 0 ? [parts] : cutAtRecoveries(parts)))
+    .map(joined)
+    .map((all) => ({ start: all.start, end: endOf(all, log), count: all.count }));
+}

@@ -1,0 +1,47 @@
+/** The warnings about expectations that hold, or are missed, for another reason than their author may think. */
+
+import { formatCount } from '../core/units/format-quantity.ts';
+import { metricInfo } from '../engine/measure/metric-info.ts';
+import { DEFINITE_FAILURES, FAILED_REQUESTS } from '../engine/measure/metrics.ts';
+import type { ExpectationOutcome, Summary } from '../engine/measure/result.ts';
+import type { Expectation } from '../scenario/scenario.ts';
+
+/** A limit that is no round number is written with two decimals, and a size in whole bytes. */
+const STEPS_PER_UNIT = 100;
+
+/** The expectations that ask of one run what this one asks of the total of `runs`. */
+export function limitsPerRun({ metric, operator, value }: Expectation, runs: number): string {
+  const { unit } = metricInfo(metric);
+  const steps = unit === 'bytes' ? 1 : STEPS_PER_UNIT;
+  const suffix = unit === 'bytes' ? 'B' : unit === 'seconds' ? 's' : '';
+  const [below, above] = [Math.floor, Math.ceil].map((round) => round((steps * value) / runs) / steps + suffix);
+  return operator === '==' && below !== above
+    ? `${metric} >= ${below} and ${metric} <= ${above}`
+    : `${metric} ${operator === '>=' && below !== above ? '>' : operator} ${below}`;
+}
+
+/** `unknown`: the requests of a run that have an unknown outcome. */
+export const leftOutTimeouts = (unknown: number): string =>
+  `${unknown < 10 ? Number(unknown.toPrecision(2)) : formatCount(Math.round(unknown))} timeouts or lost connections per run`;
+
+/** Sentences without a full stop. `runs`: those of which the summary has the totals. */
+export function expectationWarnings(
+  expectations: readonly Expectation[],
+  outcomes: readonly ExpectationOutcome[],
+  { availability }: Summary,
+  runs: number,
+): string[] {
+  const unknown = (availability.requests?.unknown ?? 0) / runs;
+  return expectations.flatMap((expectation, i) => {
+    const { expression, metric } = expectation;
+    const isByTotal = outcomes[i].pass && outcomes[i].totalOfRuns !== undefined;
+    return [
+      isByTotal
+        ? `only the total of ${runs} runs meets ${expression}, but a limit applies to one run. Write ${limitsPerRun(expectation, runs)}`
+        : [],
+      metric === DEFINITE_FAILURES && unknown > 0
+        ? `the expectation ${expression} leaves out ${leftOutTimeouts(unknown)}. To count all failed requests, use ${FAILED_REQUESTS}`
+        : [],
+    ].flat();
+  });
+}

@@ -1,0 +1,69 @@
+/** The short version of `npm run validate -- reports`, and its checks on reports that are wrong on purpose. */
+
+import { describe, expect, it } from 'vitest';
+import { agreesWithItself, subjectOfReport } from '../../bench/reports/agrees-with-itself.ts';
+import { smallSubject } from '../../bench/reports/generate.ts';
+import { makeRuns, resultOf, scenarioWith, type UserRequest } from '../../bench/reports/make-reports.ts';
+import { holds, readNumber } from '../../bench/reports/printed.ts';
+import { binsAddUp, causesFitPeriods } from '../../bench/reports/properties/harms.ts';
+import { failuresFitIncidents } from '../../bench/reports/properties/incidents.ts';
+import { sameByAnyMethod } from '../../bench/reports/same-by-any-method.ts';
+import { breadth } from '../full.ts';
+
+const numbers = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+
+it.each(numbers(breadth({ ci: 8, full: 40 })))('the report of scenario %d agrees with itself', (number) => {
+  const subject = subjectOfReport(number);
+  expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
+});
+
+it.each(numbers(breadth({ ci: 4, full: 20 })))('the summary of scenario %d does not depend on the method', (number) => {
+  const subject = smallSubject(number);
+  expect(sameByAnyMethod(subject), subject.source.text).toEqual([]);
+});
+
+it('reads numbers as they are printed', () => {
+  expect(['44 min a year', 'peaks at 1,260', '≥ 99.95 %', '12.3 M'].map(readNumber)).toEqual([
+    { value: 2640, step: 60 },
+    { value: 1260, step: 10 },
+    { value: expect.closeTo(0.9995, 9), step: expect.closeTo(0.0001, 9) },
+    { value: 12_300_000, step: 100_000 },
+  ]);
+  expect([holds('a < 15s', 15), holds('a >= 99.9%', 0.999)]).toEqual([false, true]);
+});
+
+describe('the checks', () => {
+  const text = `duration: 1min
+runs: 1
+services: {app: {kind: pool, instances: 1, serviceTime: 1ms}}
+clients: {users: {target: app, arrivals: {constant: 10/s}, timeout: 5s, retry: none}}
+faults: [{pause: app-1, at: 15s, for: 25s}]`;
+  const scenario = scenarioWith({ name: 'a.yaml', text, sha256: '' });
+  const requests: UserRequest[] = [];
+  const runs = makeRuns(scenario, false, requests);
+  const result = resultOf(scenario, runs, 1);
+  const failing = (findings: readonly { property: string }[]) => findings.map(({ property }) => property);
+
+  it('report an incident that has the times at which its failures ended', () => {
+    const overviewFinalState = { longestIncident: { startSeconds: 36.5, endSeconds: 38.5 } };
+    expect(failuresFitIncidents(result, requests)).toEqual([]);
+    expect(failing(failuresFitIncidents({ ...result, overviewFinalState }, requests))).toEqual([
+      'failed requests fit into their incidents',
+      'an incident begins when a failed request begins',
+      'only a success ends an incident',
+    ]);
+  });
+
+  it('report a picture that lacks a part of its harm', () => {
+    const overview = { ...result.overview!, requests: result.overview!.requests.filter((bin) => bin.endSeconds < 30) };
+    expect(binsAddUp(result, runs[0])).toEqual([]);
+    expect(binsAddUp({ ...result, overview }, runs[0])).toHaveLength(1);
+  });
+
+  it('report a cause that gets more than its period has', () => {
+    const [cause] = result.causes!.causes;
+    const causes = { ...result.causes!, causes: [{ ...cause, when: { ...cause.when!, endSeconds: 25 } }] };
+    expect(causesFitPeriods(result)).toEqual([]);
+    expect(causesFitPeriods({ ...result, causes })).toHaveLength(1);
+  });
+});
