@@ -60,7 +60,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const harms = options.overview?.kept ? new HarmLog(period) : undefined;
   const probes = new Set(clients.flatMap(({ name, probe }) => (probe === undefined ? [] : name)));
   const finalStateOf = options.planned && watchFinalState(trace, period, probes);
-  const objective = options.objective && watchObjective(trace, options.objective, period, harms);
+  const objective = options.objective && watchObjective(trace, options.objective, period, harms, options.steady);
   const mechanisms = watchMechanisms(trace, period);
   const served = watchLoad(trace, period, options.steady);
   const throughput = watchThroughput(trace, options.system, period);
@@ -121,6 +121,8 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
       const { load, sections } = services.finish(facts.load, served, watched?.inServiceShare);
       const withRates = throughput.addTo(system, facts.skippedSeconds > 0);
       const drawn = timeline?.(places, downtime.faults.faults);
+      const attained = objective?.(counted);
+      // The objective and the services add their last harms when they finish.
       const harmOverTime = harms?.finish();
       const activity = mechanisms();
       const faults = downtime.faults.faults.map((fault) => ({ start: fault.start, end: fault.end, isFault: true }));
@@ -162,7 +164,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         }),
         ...sections,
         ...measureEndpoints(histograms, byRequest.unanswered),
-        ...(objective === undefined ? {} : { objective: objective(counted) }),
+        ...(attained && { objective: attained }),
         ...(fastForward === undefined ? {} : { fastForward }),
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),
         ...(costs === undefined ? {} : { changes: costs(places) }),

@@ -141,12 +141,27 @@ export function harmNumber(harm: HarmFinding, result: Result): KeyNumber | undef
   return missedObjective(harm, result) ?? missed;
 }
 
-/** The metrics that declare a `summaryLabel` and are no harm, such as a hit rate. */
-export const declaredNumbers = (result: Result): KeyNumber[] =>
-  [...metricsOf(result.summary)].flatMap(([name, mean]) => {
+/** A store whose simulated reads were stale has no share of stale reads if that cannot be extrapolated. */
+const unknownStaleReads = ({ summary: { stores = {} } }: Result): KeyNumber[] =>
+  Object.entries(stores).flatMap(([name, { versionsBehind, staleReads }]) =>
+    staleReads === undefined && versionsBehind?.mean
+      ? {
+          label: `Stale reads (${name})`,
+          value: 'some, but unknown in extrapolated time',
+          note: '--no-fast-forward counts them',
+          isBad: true,
+        }
+      : [],
+  );
+
+/** The metrics that declare a `summaryLabel` and are not among the harms: those that are none, such as a hit rate, and unknown ones. */
+export const declaredNumbers = (result: Result): KeyNumber[] => [
+  ...unknownStaleReads(result),
+  ...[...metricsOf(result.summary)].flatMap(([name, mean]) => {
     const { summaryLabel, better } = findMetric(name)?.metric ?? {};
     return summaryLabel !== undefined && better !== 'lower' && mean > 0 ? declaredNumber(name, result) : [];
-  });
+  }),
+];
 
 /** It counts the jobs that arrived in the measured period, as the table of the cluster does. */
 export function workNumber({ service, name, offered, completed }: WorkFinding, result: Result): KeyNumber {

@@ -39,12 +39,14 @@ export function numbersSection(findings: RunFindings, result: Result, paint: Pai
 interface Course {
   readonly title: string;
   readonly bins: HarmRow['bins'];
+  readonly untimed?: number;
 }
 
 /** The harm of the answer over time, or else the lost requests. */
 function courseOf({ harms, availability }: RunFindings, overview: Overview): Course {
   const row = overview.harms?.find(({ metric }) => metric === harms[0]?.measure);
-  if (row !== undefined) return { title: STRIP_TITLES[harms[0].kind] ?? 'harmed', bins: row.bins };
+  if (row !== undefined)
+    return { title: STRIP_TITLES[harms[0].kind] ?? 'harmed', bins: row.bins, untimed: row.untimed };
   const backlog = harms.length === 0 && largestBacklog(overview);
   if (backlog) return { title: 'backlog', bins: backlog.bins };
   const ofProbes = availability?.measure === 'time' ? overview.probes : undefined;
@@ -78,7 +80,7 @@ function withLabel(bars: string, label: string, width: number): string[] {
 export function lossStrip(findings: RunFindings, result: Result, paint: Paint, width: number): Section {
   const { overview, summary, runs } = result;
   if (overview === undefined || summary.estimate !== undefined) return [];
-  const { title, bins } = courseOf(findings, overview);
+  const { title, bins, untimed } = courseOf(findings, overview);
   const lossy = bins.filter(({ amount }) => amount > 0);
   if (lossy.length === 0) return [];
   const { endSeconds, disturbances, seed } = overview;
@@ -113,6 +115,7 @@ export function lossStrip(findings: RunFindings, result: Result, paint: Paint, w
   const axis = `0${axisTitle.padStart(Math.floor((columns + axisTitle.length) / 2))} `;
   return [
     `  ${title.padEnd(GUTTER)}${paint('red', blocks.join(''))}${scale}`,
+    ...(untimed ? [`  ${' '.repeat(GUTTER)}and ${formatCount(Math.ceil(untimed))} more at unknown times`] : []),
     ...lanes.map((line) => `  ${line}`),
     paint('dim', `          ${axis}${end.padStart(columns - axis.length)}`),
   ];

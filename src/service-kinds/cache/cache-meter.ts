@@ -11,6 +11,9 @@ const TENTHS = 10;
 
 const INDEX = Object.fromEntries(CACHE_COUNTS.map((name, i) => [name, i])) as Record<CacheCount, number>;
 
+/** A simulated read has one time, and extrapolated reads have a span. */
+type StaleReadWatcher = (from: Micros, to: Micros, count: number) => void;
+
 export class CacheMeter {
   /** The counts of simulated requests since the start, in the order of `CACHE_COUNTS`. */
   readonly totals = new Float64Array(CACHE_COUNTS.length);
@@ -18,7 +21,7 @@ export class CacheMeter {
   private readonly counts = CACHE_COUNTS.map(() => new Float64Array(WINDOWS));
   private readonly coldStarts: ColdStart[] = [];
   private measured: { readonly period: Period; readonly windows: Windows } | undefined;
-  private onStaleRead: ((time: Micros) => void) | undefined;
+  private onStaleReads: StaleReadWatcher | undefined;
   private maxStaleAge: Micros = 0;
   private originPeak = 0;
   private second = { number: 0, calls: 0 };
@@ -28,8 +31,8 @@ export class CacheMeter {
   }
 
   /** Without it, only `totals` are counted. */
-  measure(period: Period, onStaleRead?: (time: Micros) => void): void {
-    this.onStaleRead = onStaleRead;
+  measure(period: Period, onStaleReads?: StaleReadWatcher): void {
+    this.onStaleReads = onStaleReads;
     this.measured = { period, windows: windowsOf(period, WINDOWS) };
   }
 
@@ -52,7 +55,7 @@ export class CacheMeter {
     this.add('staleSeconds', toSeconds(age));
     if (!this.add('staleReads')) return;
     this.maxStaleAge = Math.max(this.maxStaleAge, age);
-    this.onStaleRead?.(this.clock.now);
+    this.onStaleReads?.(this.clock.now, this.clock.now, 1);
   }
 
   lookedUp(start: ColdStart, isHit: boolean): void {
@@ -73,6 +76,7 @@ export class CacheMeter {
     splitOver(this.measured.windows, from, this.clock.now, (window, share) => {
       for (let i = 0; i < this.counts.length; i++) this.counts[i][window] += share * amounts[i];
     });
+    this.onStaleReads?.(from, this.clock.now, amounts[INDEX.staleReads]);
   }
 
   /** `measure` must have been called. */

@@ -16,6 +16,7 @@ import {
 import { type LossPeriod, lossIn, lossPeriodsOf } from './loss-periods.ts';
 import { type LossRecord, lostAtTrafficOf } from './loss-record.ts';
 import type { LossSource } from './loss-sources.ts';
+import { withoutSamplingError } from './other-harms.ts';
 import { TRAFFIC } from './traffic-sources.ts';
 
 /** Positions of the sources that are left out, ascending. The positions after those of the sources stand for settings that are relaxed. */
@@ -102,7 +103,8 @@ export class CauseEvidence {
     }
     const baseline = this.known(seed, []);
     const hasOtherTraffic = removed.some((source) => this.sources[source]?.kind === TRAFFIC);
-    const lost = baseline !== undefined && hasOtherTraffic ? lostAtTrafficOf(baseline, run) : run.lost;
+    const counted = baseline !== undefined && hasOtherTraffic ? lostAtTrafficOf(baseline, run) : run.lost;
+    const lost = baseline === undefined ? counted : withoutSamplingError(baseline, run, counted);
     getOrCreate(this.made, seed, () => new Map()).set(key, { removed, run, lost });
   }
 

@@ -66,7 +66,7 @@ export function examinedPartOf(
   };
 }
 
-export interface LossRecord extends Pick<RunResult, 'activity'> {
+export interface LossRecord extends Pick<RunResult, 'activity'>, Pick<OtherHarm, 'slotError'> {
   readonly seed: number;
   readonly seconds: number;
   readonly availability: number;
@@ -161,9 +161,9 @@ export function lossRecordOf(run: ExaminedRun, measure: LossMeasure): LossRecord
   const none = { ...about, loss: 0, lost: [], ended: [], losses: [] };
   if (amountOf(allLossesOf(run, measure)) === 0) return none;
   if (run.otherHarm !== undefined) {
-    const { losses, of = [], hasTimes } = run.otherHarm;
+    const { losses, of = [], hasTimes, slotError } = run.otherHarm;
     const record = { ...about, loss: amountOf(losses), lost: bySlot(losses, about), ended: of, losses };
-    return hasTimes ? { ...record, isUnattributed: true } : undefined;
+    return hasTimes ? { ...record, slotError, isUnattributed: true } : undefined;
   }
   const from = isFinal(measure) ? (1 - FINAL_SHARE) * run.virtualSeconds : 0;
   const record = (lost: readonly number[], ended: readonly number[], losses: readonly TimedLoss[]): LossRecord => {

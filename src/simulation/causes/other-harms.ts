@@ -12,19 +12,27 @@ import type { HarmRow, LossBurst, RunResult } from '../../engine/measure/result.
 import { summarize } from '../../engine/measure/summarize.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
 import { evaluateMetric } from '../expectation.ts';
-import type { TimedLoss } from './loss-record.ts';
+import type { LossRecord, TimedLoss } from './loss-record.ts';
 
 export interface OtherHarm {
   /** They add up to the run's amount. */
   readonly losses: readonly TimedLoss[];
   /** See `HarmOverTime.of`. */
   readonly of?: readonly number[];
+  /** The standard error of the loss of a slot in skipped or extrapolated time. All those slots err alike. Absent: it has none. */
+  readonly slotError?: number;
   /** The run has kept the times that are known. */
   readonly hasTimes: boolean;
 }
 
 /** A missed expectation counts in hundredths of its bound, so that a few per cent are noise, as a few lost requests are. */
 const PARTS_OF_BOUND = 100;
+/** The relative error of a sum of fractional counts. */
+const ROUNDING = 1e-9;
+/** About this part of the simulated time is the sample of a steady state. The rest has faults, or settles after them. */
+const SAMPLED_PART = 0.5;
+/** In standard errors. */
+const BEYOND_SAMPLING = 3;
 /** The bins of a picture: a count shows single instants, and a share needs enough events. */
 const BINS = { count: 200, share: 100 };
 
@@ -59,6 +67,32 @@ const burstsOf = ({ violations, harmOverTime }: RunResult, measure: LossMeasure)
       }))
     : (harmOverTime?.[measure]?.bursts ?? []);
 
+/** The harms of the sample are taken for a Poisson count. Each stands for `weight` estimated ones. */
+function slotErrorOf(run: RunResult, measure: LossMeasure): number {
+  const { virtualSeconds, skippedSeconds, fastForward } = run;
+  const estimated = run.harmOverTime?.[measure]?.estimated;
+  const ofService = fastForward?.jobs?.[findMetric(measure)?.service ?? ''] ?? fastForward;
+  const seconds = ofService?.extrapolatedSeconds ?? skippedSeconds;
+  if (estimated === undefined || seconds === 0) return 0;
+  const weight = seconds / Math.max(1, SAMPLED_PART * (virtualSeconds - seconds));
+  return Math.sqrt(estimated * weight) / ((LOSS_SLOTS * seconds) / virtualSeconds);
+}
+
+/**
+ * The losses of an experiment by slot, with those of `baseline` where the two differ only as their samples do. Each run estimates a whole
+ * day from its own few minutes, so a source would otherwise be blamed for a difference at times at which it did nothing.
+ */
+export function withoutSamplingError(
+  baseline: LossRecord,
+  run: LossRecord,
+  lost: readonly number[],
+): readonly number[] {
+  const [ofBaseline, own] = [baseline.slotError ?? 0, run.slotError ?? 0];
+  const noise = BEYOND_SAMPLING * Math.sqrt(ofBaseline * ofBaseline + own * own);
+  if (noise === 0) return lost;
+  return lost.map((amount, slot) => (Math.abs(amount - baseline.lost[slot]) <= noise ? baseline.lost[slot] : amount));
+}
+
 /** `measure`: a metric that counts the harm, or the expression of one of `expectations`. */
 export function otherHarmOf(run: RunResult, measure: LossMeasure, expectations: readonly Expectation[]): OtherHarm {
   const amount = amountIn(run, measure, expectations);
@@ -77,10 +111,12 @@ export function otherHarmOf(run: RunResult, measure: LossMeasure, expectations: 
     isUntimed: true,
   };
   const of = run.harmOverTime?.[measure]?.of;
+  const slotError = slotErrorOf(run, measure);
   const isExpectation = expectations.some(({ expression }) => expression === measure);
   return {
-    losses: rest.amount > 1e-9 ? [...losses, rest] : losses,
+    losses: rest.amount > ROUNDING * Math.max(1, amount) ? [...losses, rest] : losses,
     ...(of && { of }),
+    ...(slotError > 0 && { slotError }),
     hasTimes: run.overview !== undefined || measure === 'violations' || isExpectation,
   };
 }
@@ -91,7 +127,9 @@ export function harmRowOf(run: RunResult, metric: string): HarmRow | undefined {
   const { losses, of } = otherHarmOf(run, metric, []);
   const count = of === undefined ? BINS.count : BINS.share;
   const width = run.virtualSeconds / count;
-  const binOf = ({ startSeconds }: TimedLoss): number => Math.min(count - 1, Math.floor(startSeconds / width + 1e-9));
+  // A loss lies within one slot, but the start of a slot is rounded to microseconds.
+  const binOf = ({ startSeconds, endSeconds }: TimedLoss): number =>
+    Math.min(count - 1, Math.floor((startSeconds + endSeconds) / 2 / width + 1e-9));
   const byBin = new Map<number, TimedLoss[]>();
   for (const loss of losses) if (!loss.isUntimed) getOrCreate(byBin, binOf(loss), (): TimedLoss[] => []).push(loss);
   const bins = [...byBin]
@@ -105,5 +143,6 @@ export function harmRowOf(run: RunResult, metric: string): HarmRow | undefined {
   const found = findMetric(metric);
   const noun = found?.metric.loses?.split(' ').at(-1);
   const title = noun ? `Lost ${noun}s` : found ? (found.metric.summaryLabel ?? 'Late messages') : 'Late or failed';
-  return bins.length === 0 ? undefined : { metric, title, bins };
+  const untimed = losses.find(({ isUntimed }) => isUntimed)?.amount;
+  return bins.length === 0 ? undefined : { metric, title, bins, ...(untimed && { untimed }) };
 }

@@ -54,7 +54,7 @@ export interface StoreDataObservations {
   'server-write': ServerWriteObservation;
   'server-read': ServerReadObservation;
   'judged-read': StoreReadsObservation<'judged-read'>;
-  'extrapolated-reads': StoreReadsObservation<'extrapolated-reads'>;
+  'extrapolated-reads': StoreReadsObservation<'extrapolated-reads'> & { readonly from: Micros };
   'data-restored': DataRestoredObservation;
   'skipped-writes': SkippedWritesObservation;
 }

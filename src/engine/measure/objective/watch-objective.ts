@@ -1,22 +1,21 @@
 /**
  * Counts the requests that miss the objective. Slow ones are read off the run's latency histograms, which include skipped and
- * extrapolated requests. One bucket can have values on both sides of the limit. It is divided as its simulated requests were, so the
- * count is exact where every request was simulated.
+ * extrapolated requests. The count is exact where every request was simulated.
  */
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { HistogramData } from '../../../core/statistics/histogram.ts';
 import { toSeconds } from '../../../core/time.ts';
-import { ANSWERED, INVOKED } from '../../kernel/observations/observation-columns.ts';
+import { ANSWERED } from '../../kernel/observations/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ClientSampling } from '../fast-forward/fast-forward-result.ts';
 import { type RunSampling, weightOf } from '../fast-forward/sampling-error.ts';
 import type { HarmLog } from '../harm-log.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
+import type { SteadyStateLatencies } from '../steady-state-latencies.ts';
+import { countAbove, type NearLimit } from './count-above.ts';
+import { noteMisses } from './note-misses.ts';
 import { covers, type ObjectiveSampling, type ObjectiveSpec, type RunObjective } from './objective.ts';
-
-/** The simulated latencies near the limit: how often each was seen, by microseconds. */
-type NearLimit = Map<number, number>;
 
 /** A bucket is at most 1/64 of its values wide. */
 const NEAR = 1 / 60;
@@ -31,36 +30,16 @@ export interface CountedRequests {
   readonly sampling?: RunSampling;
 }
 
-/** The times of the simulated requests that miss it. */
-function noteMisses(trace: Trace, objective: ObjectiveSpec, period: Period, harms: HarmLog): void {
-  const { within = Infinity } = objective;
-  const series = harms.of('objective.badRequests');
-  const origins = trace.operations.bySubject(({ client, f, service }) => ({
-    counts: covers(objective, `${client}.${f}`),
-    slow: { service: service.split('/')[0], cause: 'slow response' },
-    failed: { service: service.split('/')[0], cause: 'failed requests' },
-  }));
-  trace.operations.take(({ count, subjects, changes, times, madeAt }) => {
-    for (let i = 0; i < count; i++) {
-      if (changes[i] === INVOKED || !isMeasured(period, madeAt[i])) continue;
-      const { counts, slow, failed } = origins.get(subjects[i]);
-      if (!counts) continue;
-      series.judge(times[i]);
-      if (changes[i] !== ANSWERED) series.add(times[i], 1, failed);
-      else if (times[i] - madeAt[i] > within) series.add(times[i], 1, slow);
-    }
-  });
-}
-
 export function watchObjective(
   trace: Trace,
   objective: ObjectiveSpec,
   period: Period,
   harms?: HarmLog,
+  steady?: Pick<SteadyStateLatencies, 'latencies'>,
 ): (requests: CountedRequests) => RunObjective {
-  if (harms !== undefined) noteMisses(trace, objective, period, harms);
   const { share, within, clients } = objective;
   const near = new Map<string, NearLimit>();
+  const noteSlow = harms && noteMisses(trace, objective, { period, harms, near, steady });
   if (within !== undefined) {
     const nearOf = trace.operations.bySubject(({ client, f }) => getOrCreate(near, `${client}.${f}`, () => new Map()));
     trace.operations.take(({ count, subjects, changes, times, madeAt }) => {
@@ -91,6 +70,7 @@ export function watchObjective(
     const limit = within === undefined ? {} : { withinSeconds: toSeconds(within) };
     const sampling = samplingOf(requests, clients, slowOf);
     const counted = { requests: answered + unanswered, unanswered, slow: Math.round(slow) };
+    noteSlow?.(counted.slow, latency);
     return { share, ...limit, ...counted, ...(sampling && { sampling }) };
   };
 }
@@ -130,22 +110,4 @@ function samplingOf(
     weight: Math.max(a.weight, b.weight),
     variance: a.variance + b.variance,
   }));
-}
-
-function countAbove({ buckets }: HistogramData, limit: number, simulated: NearLimit = new Map()): number {
-  let above = 0;
-  for (const [count, least, greatest] of buckets) {
-    if (least > limit) above += count;
-    else if (greatest > limit) {
-      let inside = 0;
-      let over = 0;
-      for (const [micros, times] of simulated) {
-        const latency = toSeconds(micros);
-        if (latency >= least && latency <= greatest) inside += times;
-        if (latency > limit && latency <= greatest) over += times;
-      }
-      above += count * (inside > 0 ? over / inside : (greatest - limit) / (greatest - least));
-    }
-  }
-  return above;
 }

@@ -108,6 +108,8 @@ export interface HarmRow {
   readonly title: string;
   /** The spans that have any harm, in order. `of`: what the amount is a share of, for a harm that is a share. */
   readonly bins: readonly (SecondsSpan & { readonly amount: number; readonly of?: number })[];
+  /** The amount that is in no bin, because its time is not known. Absent: none. */
+  readonly untimed?: number;
 }
 
 /** A part of a run on one time axis. */

@@ -3,6 +3,7 @@ import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { ServerReadObservation } from '../../kernel/observations/store-data.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import type { TimedEvents } from '../harm-log.ts';
 import { isMeasured } from '../measured-requests.ts';
 import { hasMade, type KeyWrites, type OlderWrites, type WrittenKeys } from './key-writes.ts';
 import type { StoreFigures } from './store-metrics.ts';
@@ -65,6 +66,7 @@ const lastThatMade = ({ value }: OlderWrites, found: unknown): number =>
 export interface StaleReads {
   /** The largest staleness so far. */
   mostBehind(): Micros;
+  /** To be called once, at the end of the run. */
   figures(): StoreFigures;
 }
 
@@ -76,9 +78,12 @@ export function watchStaleReads(
   written: WrittenKeys,
 ): StaleReads {
   const seen = { reads: 0, stale: 0, versions: 0, time: 0 };
+  const series = harms?.of(`stores.${name}.staleReads`);
+  const origin = { service: name, cause: '' };
   /** By steady state. Skipped reads are stale as often as the simulated reads of their state. */
-  const states = new Map<string, { reads: number; stale: number; skipped: number }>();
-  const inState = (state: string) => getOrCreate(states, state, () => ({ reads: 0, stale: 0, skipped: 0 }));
+  const states = new Map<string, { reads: number; stale: number; skipped: number; skippedTimes?: TimedEvents }>();
+  const inState = (state: string) =>
+    getOrCreate(states, state, () => ({ reads: 0, stale: 0, skipped: 0, skippedTimes: series?.undecidedEvents() }));
   let restoredUpTo: Micros | undefined;
   const extrapolated = { reads: 0, stale: 0, farBehind: 0 };
   const samplers = trace.watchersOf('judged-read');
@@ -111,7 +116,7 @@ export function watchStaleReads(
     if (state !== undefined) state.reads++;
     if (versions === 0) return;
     seen.stale++;
-    harms?.of(`stores.${name}.staleReads`).add(invokedAt, 1, { service: name, cause: '' });
+    series?.add(invokedAt, 1, origin);
     if (state !== undefined) state.stale++;
     seen.versions = Math.max(seen.versions, versions);
     seen.time = Math.max(seen.time, time);
@@ -124,16 +129,21 @@ export function watchStaleReads(
   trace.subscribe('data-restored', ({ service, point }) => {
     if (service === name) restoredUpTo = point;
   });
-  trace.subscribe('skip', ({ state, credits }) => {
+  trace.subscribe('skip', ({ from, time, state, credits }) => {
     if (state === '') return;
-    for (const { service, f, count } of credits)
-      if (f === 'read' && services.has(service)) inState(state).skipped += count;
+    for (const { service, f, count } of credits) {
+      if (f !== 'read' || !services.has(service)) continue;
+      const counts = inState(state);
+      counts.skipped += count;
+      counts.skippedTimes?.add(from, time, count);
+    }
   });
-  trace.subscribe('extrapolated-reads', ({ time, service, reads, stale, farBehind }) => {
+  trace.subscribe('extrapolated-reads', ({ from, time, service, reads, stale, farBehind }) => {
     if (service !== name || time <= period.start) return;
     extrapolated.reads += reads;
     extrapolated.stale += stale;
     extrapolated.farBehind += farBehind;
+    series?.addOver(from, time, stale, origin);
   });
 
   const staleShare = (): StoreFigures => {
@@ -144,7 +154,9 @@ export function watchStaleReads(
     let stale = seen.stale + extrapolated.stale;
     for (const state of states.values()) {
       reads += state.skipped;
-      if (state.reads > 0) stale += (state.skipped * state.stale) / state.reads;
+      if (state.reads === 0) continue;
+      stale += (state.skipped * state.stale) / state.reads;
+      if (state.skippedTimes !== undefined) series?.addShare(state.skippedTimes, state.stale / state.reads, origin);
     }
     return { reads, staleReads: stale / reads };
   };

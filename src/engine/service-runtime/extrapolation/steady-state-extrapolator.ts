@@ -116,7 +116,7 @@ function extrapolationOf(
         );
       });
     },
-    finish(_from, load) {
+    finish(from, load) {
       if (writes !== undefined && steadyState.converged?.() !== undefined) {
         steadyState.skipWrites?.({ ...writes.like, count: rates[WRITES] * load });
       }
@@ -124,6 +124,7 @@ function extrapolationOf(
         trace.publish({
           kind: 'extrapolated-reads',
           time: kernel.now,
+          from,
           service: name,
           reads: rates[READS] * load,
           stale: rates[STALE] * load,

@@ -110,11 +110,12 @@ function addCounts(layout: OverviewLayout, row: string, bins: HarmRow['bins']): 
 }
 
 export function addHarms(layout: OverviewLayout, harms: readonly HarmRow[]): void {
-  for (const { title, bins: all } of harms) {
+  for (const { title, bins: all, untimed } of harms) {
     const bins = all.filter(({ amount }) => amount > 0);
     if (bins.length === 0) continue;
     if (bins.some(({ of }) => of !== undefined)) addShares(layout, 'harm', title, bins, HEIGHT.strip);
     else addCounts(layout, title, bins);
+    if (untimed !== undefined) layout.addLine('at unknown times', `${countText(untimed)} more`, 'zone');
   }
 }
 

@@ -125,17 +125,17 @@ export class BatchLog implements JobListener {
     if (change === 'finished' && submittedAt < windows.start && isMeasured(windows, time)) this.finishedFromWarmup++;
     if (!this.isCounted(submittedAt, time)) return;
     this.counts[change]++;
-    if (change === 'failed') this.noteHarm('failed', time);
+    if (change === 'failed') this.noteHarm('failed', time, time, 1);
     if (late && change !== 'submitted') {
       this.counts.late++;
-      this.noteHarm('late', time);
+      this.noteHarm('late', time, time, 1);
     }
     if (change === 'finished') this.response.record(jobClass, toSeconds(time - submittedAt));
   }
 
-  private noteHarm(metric: 'failed' | 'late', time: Micros): void {
+  private noteHarm(metric: 'failed' | 'late', from: Micros, to: Micros, count: number): void {
     const { name: service } = this.batch;
-    this.harms?.of(`batches.${service}.${metric}`).add(time, 1, { service, cause: '' });
+    this.harms?.of(`batches.${service}.${metric}`).addOver(from, to, count, { service, cause: '' });
   }
 
   began(time: Micros, { jobClass, submittedAt }: LiveJob): void {
@@ -187,6 +187,8 @@ export class BatchLog implements JobListener {
     const live = [...this.follower.jobs.values()].filter(
       ({ submittedAt }) => !this.isInGap && isMeasured(windows, submittedAt),
     );
+    const overdue = live.filter(({ dueAt }) => dueAt < windows.end);
+    for (const { dueAt } of overdue) this.noteHarm('late', dueAt, dueAt, 1);
     const times = this.waited.finish();
     const heat = heldBy.map((steps, row) => {
       const all = batch.cores.reduce((sum, each, machine) => (rows.rowOf(machine) === row ? sum + each : sum), 0);
@@ -196,7 +198,7 @@ export class BatchLog implements JobListener {
       nodes: rows.names,
       ...(heat.length > 0 ? { heat } : {}),
       ...this.counts,
-      late: this.counts.late + live.filter(({ dueAt }) => dueAt < windows.end).length,
+      late: this.counts.late + overdue.length,
       ...(this.finishedFromWarmup > 0 ? { finishedFromWarmup: this.finishedFromWarmup } : {}),
       wait: this.wait.finish(
         live.filter(({ started }) => !started),
@@ -234,6 +236,7 @@ export class BatchLog implements JobListener {
     });
     for (const each of estimate.classes) {
       for (const name of ['submitted', 'finished', 'failed', 'late'] as const) counts[name] += each[name];
+      for (const name of ['failed', 'late'] as const) this.noteHarm(name, from, time, each[name]);
       this.wait.extrapolate(each.jobClass, each.wait, each.began);
       this.response.extrapolate(each.jobClass, each.response, each.finished);
     }

@@ -1,4 +1,5 @@
 /** The observers of pools, of their caches, and of the users of an edge. */
+import type { Micros } from '../../../core/time.ts';
 import { isMeasured } from '../../../engine/measure/measured-requests.ts';
 import type { ServiceObserver } from '../../../engine/measure/observe-options.ts';
 import { watchRegions } from '../../../engine/measure/region-metrics.ts';
@@ -28,14 +29,19 @@ export function observePools(
   });
   const caches = pools.flatMap(({ cache }) => cache ?? []);
   for (const { name: service, cache } of pools)
-    cache?.meter.measure(period, (time) =>
-      harms?.of(`caches.${service}.staleReads`).add(time, 1, { service, cause: '' }),
+    cache?.meter.measure(period, (from, to, count) =>
+      harms?.of(`caches.${service}.staleReads`).addOver(from, to, count, { service, cause: '' }),
     );
-  if (harms !== undefined)
+  if (harms !== undefined) {
+    const noteDegraded = (service: string, from: Micros, to: Micros, count: number): void =>
+      harms.of(`pools.${service}.degradedShare`).addOver(from, to, count, { service, cause: 'optional call failed' });
     trace.subscribe('routing', ({ time, service, event }) => {
-      if (event === 'degraded' && isMeasured(period, time))
-        harms.of(`pools.${service}.degradedShare`).add(time, 1, { service, cause: 'optional call failed' });
+      if (event === 'degraded' && isMeasured(period, time)) noteDegraded(service, time, time, 1);
     });
+    trace.subscribe('extrapolated-attempts', ({ service, from, time, counts }) =>
+      noteDegraded(service, from, time, counts.degraded),
+    );
+  }
   const regions = userRegions(system);
   const byRegion =
     regions.size === 0 ? undefined : watchRegions(trace, period, ({ client, zone }) => regions.get(client)?.get(zone));

@@ -75,10 +75,16 @@ export class ObjectiveLog implements MessageWatcher {
   /** Misses in extrapolated time have the cause of a simulated miss: the last one without a fault, or else the first. */
   extrapolated(messages: ExtrapolatedMessages): void {
     const { now } = this.queue.simulatedClock;
-    const { enqueued, late, dead, expired } = measuredPart(messages, this.context.period.start, now).counts;
+    const { from, counts } = measuredPart(messages, this.context.period.start, now);
+    const { enqueued, late, dead, expired } = counts;
+    const { within } = this.objective;
     this.messages += enqueued;
+    this.series?.judgeOver(from + within, now + within, enqueued);
     const missed = Math.min(enqueued, late + dead + expired);
-    if (missed > 0) this.miss(this.lastCause ?? this.causeOf(this.queue.obstacle()), missed);
+    if (missed === 0) return;
+    const cause = this.lastCause ?? this.causeOf(this.queue.obstacle());
+    this.miss(cause, missed);
+    this.series?.addOver(from + within, now + within, missed, cause);
   }
 
   ticked(): void {

@@ -97,13 +97,14 @@ class QueueLog implements MessageWatcher {
     this.changed(-1);
     if (!isMeasured(this.windows, this.now)) return;
     this.noteAge(sentAt);
-    if (fate === 'processed') {
-      this.latency.record(toSeconds(this.now - sentAt));
-      return;
-    }
+    if (fate === 'processed') this.latency.record(toSeconds(this.now - sentAt));
+    else this.noteHarm(fate, this.now, 1);
+  }
+
+  private noteHarm(fate: keyof typeof HARM_OF_FATE, from: Micros, count: number): void {
     const { name: service } = this.queue.spec;
     const { metric, cause } = HARM_OF_FATE[fate];
-    this.harms?.of(`queues.${service}.${metric}`).add(this.now, 1, { service, cause });
+    this.harms?.of(`queues.${service}.${metric}`).addOver(from, this.now, count, { service, cause });
   }
 
   happened(event: keyof QueueLog['counts']): void {
@@ -120,6 +121,7 @@ class QueueLog implements MessageWatcher {
     const all = { ...added, processed, enqueued: processed + added.dead + added.expired };
     for (const [name, count] of Object.entries(all)) counts[name as keyof typeof all] += count;
     this.extrapolatedMessages += all.enqueued;
+    for (const fate of ['dead', 'expired'] as const) this.noteHarm(fate, from, added[fate]);
     this.mixture.add(latency, processed);
     const mean = latency.reduce((sum, { histogram, weight }) => sum + weight * histogram.mean, 0);
     windows.addOver(this.extrapolatedAreas, from, now, (processed * mean) / toSeconds(now - from));

@@ -272,7 +272,7 @@ describe('keys', () => {
         state,
         credits: [credit, { ...credit, f: 'write' }, { ...credit, service: 'other' }],
       });
-    if (isExtrapolated) store.publish(60, 'extrapolated-reads', { reads: 9, stale: 1, farBehind: 1 });
+    if (isExtrapolated) store.publish(60, 'extrapolated-reads', { from: 0, reads: 9, stale: 1, farBehind: 1 });
     read(100, 1);
     expect(store.finish()).toEqual({
       versionsBehind: 2,
