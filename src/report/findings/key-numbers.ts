@@ -254,10 +254,17 @@ function incidentNumbers(
 function backlogNumber({ overview, runs, summary }: Result): MaybeNumber {
   const backlog = overview && !summary.estimate && largestBacklog(overview);
   if (!backlog) return undefined;
-  const longest = longestOf(joinedBins(backlog.bins)) as SecondsSpan;
+  const { peak, largestMean, bins } = backlog;
+  const ofBins = longestOf(joinedBins(bins)) as SecondsSpan;
+  // Within a few bins, the length is not known.
+  const span = backlog.span ?? (lengthOf(ofBins) > BINS_MIN * lengthOf(bins[0]) ? ofBins : undefined);
+  const size =
+    peak === undefined
+      ? `up to ${formatWhole(digits(largestMean, 2))} on average over ${lengthText(bins[0])}`
+      : `peaks at ${formatWhole(peak)}`;
   return {
     label: `Backlog (${backlog.service})`,
-    value: `peaks near ${formatWhole(digits(backlog.peak, 2))}, lasts about ${lengthText(longest, longest.endSeconds >= overview.endSeconds)}`,
+    value: span ? `${size}, lasts about ${lengthText(span, span.endSeconds >= overview.endSeconds)}` : size,
     note: runs.length > 1 ? `seed ${overview.seed}` : undefined,
   };
 }

@@ -60,7 +60,7 @@ function foldedLines(services: readonly ServiceSummary[], loss: Loss, share: num
   const uses = services.flatMap(({ utilization }) => utilization ?? []);
   return [
     availabilities.length > 0 && `${formatAvailability(lowest)} ${lowest < 1 ? 'at worst' : 'available'}`,
-    uses.length > 0 && `CPU ${roughShare(Math.max(...uses))} at most`,
+    uses.length > 0 && `mean CPU ≤ ${roughShare(Math.max(...uses))}`,
     loss !== undefined && `${roughShare(share)} of ${loss.name}`,
   ].filter((line) => line !== false);
 }

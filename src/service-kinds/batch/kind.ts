@@ -33,7 +33,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   overTime: ({ name }, { batches }) => ({ backlog: batches?.[name]?.windows.map(({ waiting }) => waiting) }),
   overviewSeries({ name }, { batches }) {
     const values = batches?.[name]?.windows.map(({ waiting }) => waiting);
-    return values && { title: 'waiting', unit: 'count', isBacklog: true, values };
+    return values && { title: 'waiting', unit: 'count', isBacklog: true, values, peaks: batches?.[name].backlogPeaks };
   },
   observe(groups, { trace, names, period, timeline, cluster, harms }) {
     const batches = groups.map(({ spec: { name, nodes, memory } }) => ({

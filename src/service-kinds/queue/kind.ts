@@ -47,7 +47,7 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
   overTime: ({ name }, { queues }) => ({ backlog: queues?.[name]?.overTime?.map(({ backlog }) => backlog) }),
   overviewSeries({ name }, { queues }) {
     const values = queues?.[name]?.overTime?.map(({ backlog }) => backlog);
-    return values && { title: 'backlog', unit: 'count', isBacklog: true, values };
+    return values && { title: 'backlog', unit: 'count', isBacklog: true, values, peaks: queues?.[name].backlogPeaks };
   },
   observe: observeQueues,
   failures,

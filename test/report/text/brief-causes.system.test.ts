@@ -102,7 +102,7 @@ it('does not take a small, steady backlog for an incident', () => {
     } as never);
   };
   expect(backlogOf(6)).toBeUndefined();
-  expect(backlogOf(1000)?.peak).toBe(1004);
+  expect(backlogOf(1000)?.largestMean).toBe(1004);
 });
 
 it('explains a hot server by its hot range, and not by a few more leaders', () => {

@@ -78,13 +78,24 @@ export interface ServerRow {
   readonly waiting?: readonly number[];
 }
 
+/** The backlog of simulated time, from each of its changes. */
+export interface BacklogPeaks {
+  /** By equal window: the largest backlog. */
+  readonly maxima: readonly number[];
+  /** When the largest backlog of the run was at or above each of some levels, ascending by level. */
+  readonly spans: readonly (SecondsSpan & { readonly level: number })[];
+}
+
 /** A value of a whole service in equal windows, such as a backlog. */
 export interface ServiceSeries {
   readonly title: string;
   readonly unit: 'count' | 'share';
   /** It counts work that waits. Absent before version 0.7.0. */
   readonly isBacklog?: true;
+  /** The means of the windows. */
   readonly values: readonly (number | null)[];
+  /** For a backlog. Absent in the results of version 0.8.0 and before. */
+  readonly peaks?: BacklogPeaks;
 }
 
 export interface ServiceRows {

@@ -7,6 +7,7 @@ import type {
   ServiceRows,
   ServiceSeries,
 } from '../../../engine/measure/result.ts';
+import { notableBacklog } from '../../findings/backlog.ts';
 import { formatCount } from '../../format.ts';
 import { resourceName, useText } from '../../load/messages.ts';
 import type { ShownLoad } from '../../load/service-loads.ts';
@@ -146,11 +147,11 @@ class RowPainter {
     const until = row.servers > 1 ? (top + bottom) / 2 : bottom;
     for (const { parts, ...period } of this.overloads()) {
       for (const { value, ...span } of parts) {
-        const text = `overloaded: ${formatCount(value)} waiting${row.servers > 1 ? ' at one server' : ''}`;
+        const text = `overloaded: ${formatCount(value)} waiting on average${row.servers > 1 ? ' at one server' : ''}`;
         layout.add('overloaded', top, until, { ...this.fields(span, text), value });
       }
-      const peak = Math.max(...parts.map(({ value }) => value));
-      if (row.servers === 1) this.inscribe(period, `up to ${formatCount(peak)} waiting`);
+      const largestMean = Math.max(...parts.map(({ value }) => value));
+      if (row.servers === 1) this.inscribe(period, `mean queue up to ${formatCount(largestMean)}`);
     }
   }
 
@@ -190,8 +191,9 @@ class RowPainter {
   }
 }
 
-function addSeries(layout: OverviewLayout, service: string, { title, unit, values }: ServiceSeries): void {
-  const cells = layout.runsOf(values);
+function addSeries(layout: OverviewLayout, service: string, series: ServiceSeries): void {
+  const { title, unit, values } = series;
+  const cells = layout.runsOf(notableBacklog(series, layout.view)?.heights ?? values);
   const peak = Math.max(0, ...cells.map(({ value }) => value));
   if (peak === 0) return;
   const format = (value: number): string =>

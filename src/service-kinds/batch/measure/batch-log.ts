@@ -10,6 +10,7 @@ import { createTimeWeightedMean, type TimeWeightedMean } from '../../../core/sta
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
 import { groupByName } from '../../../engine/measure/aggregate-runs.ts';
+import { BacklogPeakLog } from '../../../engine/measure/backlog-peaks.ts';
 import { recordInFlight } from '../../../engine/measure/censoring.ts';
 import type { HarmLog } from '../../../engine/measure/harm-log.ts';
 import type { HeatRows } from '../../../engine/measure/heat-rows.ts';
@@ -79,6 +80,7 @@ export class BatchLog implements JobListener {
   private readonly cores: WindowedSteps;
   private readonly memory: WindowedSteps;
   private readonly waiting: WindowedSteps;
+  private readonly peaks: BacklogPeakLog | undefined;
   private readonly dominant = new Map<string, TimeWeightedMean>();
   private readonly waited: WindowedTimes;
   private readonly wait = new TimesByClass();
@@ -115,12 +117,13 @@ export class BatchLog implements JobListener {
     this.cores = createWindowedSteps(windows, 0);
     this.memory = createWindowedSteps(windows, 0);
     this.waiting = createWindowedSteps(windows, 0);
+    this.peaks = heat ? new BacklogPeakLog(windows) : undefined;
     this.waited = createWindowedTimes(windows);
   }
 
   job({ time, jobClass, change, submittedAt, late }: JobObservation): void {
     if (this.isInGap) return;
-    this.waiting.set(time, this.follower.waiting);
+    this.showWaiting(time, this.follower.waiting);
     const { windows } = this;
     if (change === 'finished' && submittedAt < windows.start && isMeasured(windows, time)) this.finishedFromWarmup++;
     if (!this.isCounted(submittedAt, time)) return;
@@ -140,7 +143,7 @@ export class BatchLog implements JobListener {
 
   began(time: Micros, { jobClass, submittedAt }: LiveJob): void {
     if (this.isInGap) return;
-    this.waiting.set(time, this.follower.waiting);
+    this.showWaiting(time, this.follower.waiting);
     if (!this.isCounted(submittedAt, time)) return;
     this.wait.record(jobClass, toSeconds(time - submittedAt));
     this.waited.record(time, toSeconds(time - submittedAt));
@@ -213,6 +216,7 @@ export class BatchLog implements JobListener {
         waiting: waiting.means[i],
         ...times[i],
       })),
+      ...(this.peaks && { backlogPeaks: this.peaks.finish() }),
       cores: shareOfWhole(cores.mean, capacity.cores),
       memory: shareOfWhole(memory.mean, capacity.memory),
       wasted: shareOfWhole(this.wasted, this.held),
@@ -248,12 +252,17 @@ export class BatchLog implements JobListener {
   private show(time: Micros, { cores, memory, waiting, coresOn, dominantShares }: JobLevels): void {
     this.cores.set(time, cores);
     this.memory.set(time, memory);
-    this.waiting.set(time, waiting);
+    this.showWaiting(time, waiting);
     coresOn.forEach((held, machine) => {
       this.showMachine(time, machine, held);
     });
     for (const user of new Set([...this.dominant.keys(), ...dominantShares.keys()]))
       this.showUser(time, user, dominantShares.get(user) ?? 0);
+  }
+
+  private showWaiting(time: Micros, jobs: number): void {
+    this.waiting.set(time, jobs);
+    this.peaks?.set(time, jobs);
   }
 
   private showMachine(time: Micros, machine: number, cores: number): void {

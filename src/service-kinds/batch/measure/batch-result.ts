@@ -1,5 +1,6 @@
 /** The metrics of a batch cluster, as results store them. */
 import type { HistogramData } from '../../../core/statistics/histogram.ts';
+import type { BacklogPeaks } from '../../../engine/measure/overview/overview-result.ts';
 import type { MeanOverRuns, Quantiles } from '../../../engine/measure/result.ts';
 
 /** One of at most `BATCH_WINDOWS` windows of the measured period. Values are means over the window. */
@@ -37,6 +38,8 @@ export interface RunBatch {
   readonly wait: Readonly<Record<string, HistogramData>>;
   readonly response: Readonly<Record<string, HistogramData>>;
   readonly windows: readonly BatchWindow[];
+  /** Those of the waiting jobs; kept for the run with the timeline. */
+  readonly backlogPeaks?: BacklogPeaks;
   /**
    * The mean shares of cores and memory held by tasks, and the share of core time spent on tasks whose work was
    * discarded.

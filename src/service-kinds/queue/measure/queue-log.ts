@@ -3,6 +3,7 @@
 import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { HistogramMixture } from '../../../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
+import { BacklogPeakLog } from '../../../engine/measure/backlog-peaks.ts';
 import { recordInFlight } from '../../../engine/measure/censoring.ts';
 import { EXPIRY, type HarmLog, LAST_COPY } from '../../../engine/measure/harm-log.ts';
 import { isMeasured } from '../../../engine/measure/measured-requests.ts';
@@ -56,6 +57,8 @@ class QueueLog implements MessageWatcher {
   };
   private readonly latency = createHistogram();
   private readonly backlog: WindowedSteps;
+  /** Only in the run that the report draws. */
+  private readonly peaks: BacklogPeakLog | undefined;
   /** By window: the largest age. */
   private readonly ages: Float64Array;
   /** By window: the integral of the backlog over extrapolated time. */
@@ -76,6 +79,7 @@ class QueueLog implements MessageWatcher {
     this.harms = context.harms;
     this.windows = windowsOf(context.period);
     this.backlog = createWindowedSteps(this.windows, 0);
+    this.peaks = context.timeline ? new BacklogPeakLog(this.windows) : undefined;
     this.ages = new Float64Array(this.windows.count);
     this.extrapolatedAreas = new Float64Array(this.windows.count);
     this.objective = objective && new ObjectiveLog(queue, objective, context);
@@ -140,7 +144,7 @@ class QueueLog implements MessageWatcher {
     this.finalAges = Array.from(this.queue.ledger.open.values(), (sentAt) => toSeconds(this.now - sentAt));
   }
 
-  finish(hasTimeline: boolean): RunQueue {
+  finish(): RunQueue {
     const { counts, peak, ages, windows, initialBacklog } = this;
     const means = this.backlog
       .finish()
@@ -175,7 +179,7 @@ class QueueLog implements MessageWatcher {
       ...(this.queue.spec.partitions !== undefined && { rebalances: counts.rebalance }),
       ...(this.objective && { objective: this.objective.finish() }),
       ...(this.extrapolatedMessages > 0 && { extrapolated: this.extrapolatedMessages }),
-      ...(hasTimeline && { overTime }),
+      ...(this.peaks && { overTime, backlogPeaks: this.peaks.finish() }),
     };
   }
 
@@ -184,6 +188,7 @@ class QueueLog implements MessageWatcher {
     if (now >= windows.end) return;
     const backlog = this.backlog.value + by;
     this.backlog.set(now, backlog);
+    this.peaks?.set(now, backlog);
     if (now < windows.start) this.initialBacklog = backlog;
     if (now < windows.start || backlog >= this.peak.backlog) {
       this.peak = { backlog, time: Math.max(now, windows.start), drainedAt: undefined };
@@ -208,7 +213,7 @@ export function observeQueues(queues: readonly Queue[], context: ObserveContext)
       for (const log of logs.values()) log.look();
     },
     finish: () => ({
-      [queueFamily.section]: Object.fromEntries([...logs].map(([name, log]) => [name, log.finish(context.timeline)])),
+      [queueFamily.section]: Object.fromEntries([...logs].map(([name, log]) => [name, log.finish()])),
     }),
   };
 }

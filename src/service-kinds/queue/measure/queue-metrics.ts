@@ -11,6 +11,7 @@ import {
   titled,
 } from '../../../engine/measure/metric-family.ts';
 import { TIMES } from '../../../engine/measure/metric-meaning.ts';
+import type { BacklogPeaks } from '../../../engine/measure/overview/overview-result.ts';
 import type { MeanOverRuns } from '../../../engine/measure/result.ts';
 
 export interface MissCount extends Attribution {
@@ -50,6 +51,8 @@ export interface RunQueue
   readonly extrapolated?: number;
   /** By window, in the run that the report draws. */
   readonly overTime?: readonly { readonly seconds: number; readonly backlog: number; readonly age: number }[];
+  /** In the same run. */
+  readonly backlogPeaks?: BacklogPeaks;
 }
 
 export interface QueueSummary extends Readonly<Record<string, unknown>> {
