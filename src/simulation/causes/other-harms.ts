@@ -134,12 +134,17 @@ export function harmRowOf(run: RunResult, metric: string): HarmRow | undefined {
   for (const loss of losses) if (!loss.isUntimed) getOrCreate(byBin, binOf(loss), (): TimedLoss[] => []).push(loss);
   const bins = [...byBin]
     .sort(([a], [b]) => a - b)
-    .map(([bin, own]) => ({
-      startSeconds: Math.min(...own.map(({ startSeconds }) => startSeconds)),
-      endSeconds: of ? (bin + 1) * width : Math.max(...own.map(({ endSeconds }) => endSeconds)),
-      amount: sum(own.map(({ amount }) => amount)),
-      ...(of && { of: sum(of.slice((bin * LOSS_SLOTS) / count, ((bin + 1) * LOSS_SLOTS) / count)) }),
-    }));
+    .map(([bin, own]) => {
+      const amount = sum(own.map((loss) => loss.amount));
+      const events = of?.slice((bin * LOSS_SLOTS) / count, ((bin + 1) * LOSS_SLOTS) / count);
+      return {
+        startSeconds: Math.min(...own.map(({ startSeconds }) => startSeconds)),
+        endSeconds: of ? (bin + 1) * width : Math.max(...own.map(({ endSeconds }) => endSeconds)),
+        amount,
+        // Where all events have the harm, the two estimates can differ by their rounding.
+        ...(events && { of: Math.max(amount, sum(events)) }),
+      };
+    });
   const found = findMetric(metric);
   const noun = found?.metric.loses?.split(' ').at(-1);
   const title = noun ? `Lost ${noun}s` : found ? (found.metric.summaryLabel ?? 'Late messages') : 'Late or failed';
