@@ -40,7 +40,7 @@ const LOAD_MEASURES: Readonly<Record<string, string>> = {
   gini: 'Gini coefficient of node load',
   imbalance: 'load imbalance',
   worstImbalance: 'worst load imbalance',
-  peakWaiting: 'longest queue at a server',
+  peakWaiting: 'longest mean queue at a server',
 };
 
 const ALERT_MEASURES: Readonly<Record<string, string>> = {
@@ -63,6 +63,7 @@ const STANDALONE_TITLES: ReadonlyMap<string, string> = new Map([
   ['batches.finished', 'finished jobs'],
   ['batches.late', 'late jobs'],
   ['batches.memory', 'allocated memory'],
+  ['batches.preemptions', 'preempted tasks'],
   ['batches.submitted', 'submitted jobs'],
   ['batches.unfinished', 'unfinished jobs'],
   ['batches.wasted', 'wasted work'],
@@ -75,6 +76,8 @@ const STANDALONE_TITLES: ReadonlyMap<string, string> = new Map([
   ['compression.ratio', 'compression ratio'],
   ['detection.messages', 'messages per member'],
   ['detection.undetected', 'undetected crashes'],
+  ['endpoints.availability', 'success rate of the endpoint'],
+  ['external.downtime', 'downtime of the external service'],
   ['pools.affinity', 'key affinity'],
   ['pools.degradedShare', 'degraded responses'],
   ['pools.hedges', 'hedged requests'],
@@ -135,9 +138,9 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
   [/^cost\.perYear$/, () => 'cost per year'],
   [/^downtime\.seconds$/, () => 'downtime'],
   [
-    /^(downtime|lostRequests)\.(?:service\.|source\.|cause\.)?(.+)\.(\w+)$/,
-    ([table, cause, what]) =>
-      `${what === 'share' ? 'share of ' : ''}${what === 'incidents' ? what : inWords(table)} from ${inWords(cause)}`,
+    /^(downtime|lostRequests)\.(service\.|source\.|cause\.)?(.+)\.(\w+)$/,
+    ([table, by, cause, what]) =>
+      `${what === 'share' ? 'share of ' : ''}${what === 'incidents' ? what : inWords(table)} ${by === 'source.' ? 'during' : 'from'} ${inWords(cause)}`,
   ],
   [/^errors\.(.+)$/, ([reason]) => `errors: ${inWords(reason)}`],
 ];

@@ -18,12 +18,14 @@ export function harmBins({ overview }: Result): Map<string, HarmRow['bins']> {
   return lost.length === 0 ? rows : rows.set('requests', lost);
 }
 
+/** A picture states the amount whose time is not known. */
 export function binsAddUp(result: Result, run: RunResult): Finding[] {
   const metrics = metricsOf(result.summary);
   const { attempted = 0, ok = 0 } = result.summary.availability.requests ?? {};
   return [...harmBins(result)].flatMap(([measure, bins]) => {
     const { family, service = '', metric: declared } = findMetric(measure) ?? {};
-    const drawn = sum(bins.map(({ amount }) => amount));
+    const untimed = result.overview?.harms?.find(({ metric }) => metric === measure)?.untimed ?? 0;
+    const drawn = sum(bins.map(({ amount }) => amount)) + untimed;
     const value = measure === 'requests' ? attempted - ok : (metrics.get(measure) ?? 0);
     const own = family && sectionOf(run, family)?.[service];
     const counted = declared?.unit === 'share' ? value * (declared.weight?.(own as never) ?? 1) : value;

@@ -58,7 +58,7 @@ export function filesAgree(result: Result, comparison: Comparison): Finding[] {
 /** The amount in the answer has no label, but it is the one that has this label in other reports. */
 function rowOfAnswer(result: Result): { label: string; value: string }[] {
   const answer = answerLine(findingsOf(result), result);
-  const [, failed, down] = /: (?:(.*) of .* failed|down for (.*) in )/.exec(answer) ?? [];
+  const [, failed, down] = /(?:succeeded.*: (.*) of .* failed|: down for (.*) in )/.exec(answer) ?? [];
   return failed ? [{ label: 'Failed requests', value: failed }] : down ? [{ label: 'Downtime', value: down }] : [];
 }
 
