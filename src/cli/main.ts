@@ -4,6 +4,14 @@ import module from 'node:module';
 import { dirname } from 'node:path';
 import { prestartWorker } from '../host/process/idle-threads.ts';
 
+/** Until the program is loaded, which has the exit codes and can tell whose fault an error is. */
+let reportFailure = (error: unknown): number => {
+  process.stderr.write(`fivenines: internal error, please report it:\n${(error as Error)?.stack ?? error}\n`);
+  return 70;
+};
+// Node would exit with 1, which means that an expectation failed or a bug was found. Unhandled rejections arrive here too.
+process.on('uncaughtException', (error) => process.exit(reportFailure(error)));
+
 // Every user of the machine can see a process's command line, so hide one that may hold a password.
 if (process.argv.some((word) => /rediss?:\/\//i.test(word))) process.title = 'fivenines';
 
@@ -29,5 +37,6 @@ if (thread !== undefined && simulatesHere) prestartWorker(new URL(thread, import
 if (thread !== undefined && !process.argv.includes('--no-report'))
   prestartWorker(new URL('./lock-heartbeat.js', import.meta.url));
 
-const { runProgram } = await import('./program.ts');
-await runProgram();
+const program = await import('./program.ts');
+reportFailure = program.reportFailure;
+await program.runProgram();

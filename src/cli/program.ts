@@ -4,7 +4,7 @@ import yargs, { type Argv, type CommandModule } from 'yargs';
 import { hideBin } from 'yargs/helpers';
 import { escapeHidden } from '../core/sanitize-text.ts';
 import { hideSecrets } from '../host/campaigns/queue/redis-address.ts';
-import { EXIT } from '../host/commands/parts/exit.ts';
+import { EXIT, type ExitCode } from '../host/commands/parts/exit.ts';
 import { loadedPlugins } from '../host/commands/parts/options.ts';
 import { InvalidScenario } from '../host/commands/parts/report-problems.ts';
 import { beginCommandLine, type OutputArguments, setAsideAfterRefusal } from '../host/commands/parts/result-folders.ts';
@@ -30,6 +30,27 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 process.stderr.on('error', () => {});
 
 const printError = (text: string): void => void process.stderr.write(`fivenines: ${escapeHidden(hideSecrets(text))}\n`);
+
+/** Prints an error that ends the program, and returns its exit code. `explained` completes the message of a usage error. */
+export function reportFailure(error: unknown, explained = (message: string): string => message): ExitCode {
+  if (error instanceof InvalidScenario) {
+    process.stderr.write(`${error.message}\n`);
+    return EXIT.usage;
+  }
+  if (error instanceof UsageError || (error as Error)?.name === 'YError') {
+    printError(explained((error as Error).message));
+    return EXIT.usage;
+  }
+  const ofPlugin = failureOfPlugin(loadedPlugins, error);
+  if (ofPlugin !== undefined) {
+    printError(ofPlugin.message);
+    return EXIT.usage;
+  }
+  const plugins = hideBin(process.argv).some((word) => word.startsWith('--plugin'));
+  const whose = plugins ? 'error in a plug-in, or internal error' : 'internal error, please report it';
+  printError(`${whose}:\n${(error as Error)?.stack ?? String(error)}`);
+  return EXIT.internal;
+}
 
 /** Runs the command in `process.argv`, and sets `process.exitCode`. */
 export async function runProgram(): Promise<void> {
@@ -57,23 +78,7 @@ export async function runProgram(): Promise<void> {
     await parser.parseAsync();
     printPluginWarnings(wallClockWarnings());
   } catch (error) {
-    const ofPlugin = failureOfPlugin(loadedPlugins, error);
-    if (error instanceof InvalidScenario) {
-      process.stderr.write(`${error.message}\n`);
-      process.exitCode = EXIT.usage;
-    } else if (error instanceof UsageError || (error as Error)?.name === 'YError') {
-      const message = (error as Error).message;
-      printError(explainUsage(message, parser, COMMAND_NAMES));
-      process.exitCode = EXIT.usage;
-    } else if (ofPlugin !== undefined) {
-      printError(ofPlugin.message);
-      process.exitCode = EXIT.usage;
-    } else {
-      const plugins = words.some((word) => word.startsWith('--plugin'));
-      const whose = plugins ? 'error in a plug-in, or internal error' : 'internal error, please report it';
-      printError(`${whose}:\n${(error as Error)?.stack ?? String(error)}`);
-      process.exitCode = EXIT.internal;
-    }
+    process.exitCode = reportFailure(error, (message) => explainUsage(message, parser, COMMAND_NAMES));
   }
   if (process.exitCode) await setAsideAfterRefusal(words[0], given);
 }

@@ -155,13 +155,26 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
     options.onProgress?.(progress());
     if (isTimeUp() && !stopped && !options.finishesShrinking) graced ??= setTimeout(halt, GRACE_MS);
   }, PROGRESS_INTERVAL_MS);
-  const keeper = setInterval(keepProgress, JOURNAL_INTERVAL_MS);
-  if (signal?.aborted) halt();
-  signal?.addEventListener('abort', halt, { once: true });
-  try {
+  // No caller can catch the error of a timer, so it ends the hunt like the error of a run.
+  let keeper: NodeJS.Timeout | undefined;
+  const journalFailure = new Promise<never>((_, reject) => {
+    keeper = setInterval(() => {
+      try {
+        keepProgress();
+      } catch (error) {
+        reject(error);
+      }
+    }, JOURNAL_INTERVAL_MS);
+  });
+  const search = async (): Promise<void> => {
     await driveRuns(driver);
     campaign.flush().forEach(note);
     for (let next = shrinks.shift(); next !== undefined && !groups.full; next = shrinks.shift()) await shrink(next);
+  };
+  if (signal?.aborted) halt();
+  signal?.addEventListener('abort', halt, { once: true });
+  try {
+    await Promise.race([search(), journalFailure]);
   } finally {
     clearInterval(ticker);
     clearInterval(keeper);

@@ -60,6 +60,8 @@ export async function awaitWithHangLimit<Task, Answer>(
       since = process.cpuUsage();
     } else if ((user + system) / 1000 >= hangTimeoutMs * threads) deadline.abort();
   }, hangTimeoutMs / LOOKS);
+  // A pool that is closed after a failure never answers, and the timer must not keep the process alive then.
+  timer.unref();
   try {
     return { answer: await inFlight.answer };
   } catch (error) {

@@ -22,7 +22,7 @@ export interface WorkerPool<Task, Answer> {
   run(task: Task, name: string, signal?: AbortSignal): TaskInFlight<Answer>;
   /** Asks all tasks to end early, those that are still to come as well. */
   stop(): void;
-  /** Ends the threads, or keeps the idle ones. What they have not answered yet they never will. */
+  /** Ends the threads, or keeps the idle ones. What they have not answered yet they never will, nor any later task. */
   close(): Promise<void>;
 }
 
@@ -68,6 +68,7 @@ export function openWorkerPool<Task, Answer>(
   const loops = plugins.length > 0 && !hasOwnLimit && process.features.inspector ? new LoopWatch(plugins) : undefined;
   const use = sharesThreads ? JSON.stringify(plugins) : undefined;
   let stopped = false;
+  let isClosed = false;
 
   const start = (): Worker => {
     const worker = takeThread(module, use);
@@ -116,7 +117,8 @@ export function openWorkerPool<Task, Answer>(
     }
   };
   const deal = (): void => {
-    while (waiting.length > 0) {
+    // After a failure, a caller's other lanes may still submit tasks. A new thread for them would keep the process alive.
+    while (waiting.length > 0 && !isClosed) {
       const idle = [...jobs.keys()].find((worker) => jobs.get(worker) === undefined);
       if (idle === undefined && jobs.size >= threads) return;
       const worker = idle ?? start();
@@ -160,6 +162,7 @@ export function openWorkerPool<Task, Answer>(
         if (keeps && job === undefined) keepThread(module, worker, use);
         else workers.push(worker);
       }
+      isClosed = true;
       loops?.close();
       waiting.length = 0;
       jobs.clear();
