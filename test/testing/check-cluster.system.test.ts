@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../src/algorithms/consensus/raft/raft.ts';
@@ -72,6 +72,16 @@ describe('checkCluster', () => {
       const { violations } = runScenario(parsed.scenario, parsed.scenario.seed);
       expect(violations[0].property).toBe(found.property);
     });
+  });
+
+  it('keeps the files of another counterexample of the property, and its own only once', () => {
+    const fileOf = (shrinkRuns: number) =>
+      failure(() =>
+        checkCluster(planted, { seed: found.seed, path: found.path, shrinkRuns, writeTo: dirname(thrown.file!) }),
+      ).file;
+    const second = thrown.file!.replace('.yaml', '-2.yaml');
+    expect([fileOf(0), fileOf(0)]).toEqual([second, second]);
+    expect(readFileSync(thrown.file!, 'utf8')).toBe(found.scenario);
   });
 
   it('leaves the registry as it was', () => {

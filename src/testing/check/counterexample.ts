@@ -1,5 +1,6 @@
 /** A shrunk run that violates a property, as plain data. */
 
+import { claimName } from '../../host/files/claim-name.ts';
 import { writeFileWhole } from '../../host/files/write-file.ts';
 import { replayCommand } from '../../host/process/command-text.ts';
 import type { Plan } from '../../search/hunt/plan.ts';
@@ -62,12 +63,15 @@ function again(options: ClusterCheckOptions, seed: number, path: string): string
 
 /**
  * Writes a counterexample to a folder as `<protocol>-<property>.yaml`, with its annotated trace beside it as `.txt`.
- * Overwrites the files of an earlier check. Returns the scenario's path, and throws on a file system error.
+ * Further counterexamples of that name are numbered from 2. Returns the scenario's path, and throws on a file system error.
  */
 export function writeCounterexample(found: Counterexample, folder: string, options: ClusterCheckOptions): string {
   const name = `${found.protocol}-${found.property}`.replaceAll(/[^\w.-]+/g, '-');
-  const base = `${folder.replace(/\/+$/, '')}/${name}`;
-  writeFileWhole(`${base}.yaml`, found.scenario);
+  const base = claimName(`${folder.replace(/\/+$/, '')}/${name}`, {
+    ending: '.yaml',
+    content: found.scenario,
+    siblings: ['.txt'],
+  });
   writeFileWhole(`${base}.txt`, `${describeCounterexample(found, options, `${base}.yaml`)}\n`);
   return `${base}.yaml`;
 }

@@ -1,7 +1,9 @@
-/** The files of a counterexample that is a list of steps. They are named after the property, and replace earlier ones. */
+/** The files of a counterexample that is a list of steps. They are named after the property, and numbered from its second one on. */
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderSpaceTime } from '../../../report/space-time/render-space-time.ts';
 import { renderWalkthrough } from '../../../report/walkthrough/render-walkthrough.ts';
+import { claimName } from '../../files/claim-name.ts';
 import { readBuilt } from '../../files/read-built.ts';
 import { writeFileWhole } from '../../files/write-file.ts';
 import { packageVersion } from '../../process/package-version.ts';
@@ -35,9 +37,19 @@ export async function writeCounterexample(folder: string, found: CounterexampleT
   if (violation === undefined || picture === undefined)
     throw new Error(`${report}\nThis counterexample does not replay, so ${subject.name} is not deterministic.`);
   // The user's own invariants may have any name.
-  const stem = join(folder, violation.property.replaceAll(/[^\w-]+/g, '-').slice(0, NAME_LENGTH_MAX));
+  const name = violation.property.replaceAll(/[^\w-]+/g, '-').slice(0, NAME_LENGTH_MAX);
+  // Two subjects can fail with the same steps, which do not name theirs.
+  const signature = `\nSubject: ${subject.name}\n`;
+  const stem = claimName(join(folder, name), {
+    ending: `.${subject.extension}`,
+    content: transcript,
+    siblings: ['.txt', '.html'],
+    isOwn: (other) => !existsSync(`${other}.txt`) || readFileSync(`${other}.txt`, 'utf8').includes(signature),
+  });
   const files = { transcript: `${stem}.${subject.extension}`, trace: `${stem}.txt`, page: `${stem}.html` };
   const command = replayOf(files.transcript);
+  // Before the page is awaited, so that a concurrent check finds the signature.
+  writeFileWhole(files.trace, `${report}${signature}Replay: ${command}\n`);
   const kind = isShortest ? 'a shortest counterexample' : 'a counterexample';
   const page =
     'lanes' in picture
@@ -49,8 +61,6 @@ export async function writeCounterexample(folder: string, found: CounterexampleT
           command,
           test: subject.regressionTest?.(transcript),
         });
-  writeFileWhole(files.transcript, transcript);
-  writeFileWhole(files.trace, `${report}\nReplay: ${command}\n`);
   writeFileWhole(files.page, page);
   return files;
 }
