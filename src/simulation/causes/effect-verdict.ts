@@ -1,5 +1,6 @@
 /** Decides whether an effect is named, from how strong it is in the explained run and from what other seeds say. */
 import { sum } from '../../engine/measure/aggregate-runs.ts';
+import { amountOf } from './loss-record.ts';
 
 /** `confirmed` and `close` effects are named. Other seeds contradict a `close` one, and have not supported an `unconfirmed` one. */
 export type EffectVerdict = 'none' | 'unconfirmed' | 'close' | 'confirmed';
@@ -7,8 +8,10 @@ export type EffectVerdict = 'none' | 'unconfirmed' | 'close' | 'confirmed';
 /** An effect in the run of one seed. */
 export interface EffectSample {
   readonly amount: number;
-  /** As of Poisson counts. */
+  /** As of Poisson counts, and for some effects also of reseeding. */
   readonly variance: number;
+  /** Most of that variance is of reseeding. */
+  readonly isDrawn?: boolean;
   /** That of its period, with all sources. */
   readonly loss: number;
 }
@@ -32,7 +35,7 @@ export const REPETITIONS = 4;
 const BEYOND_NOISE = 3;
 
 export const isBeyondNoise = (samples: readonly EffectSample[]): boolean =>
-  sum(samples.map(({ amount }) => amount)) >= BEYOND_NOISE * Math.sqrt(sum(samples.map(({ variance }) => variance)));
+  amountOf(samples) >= BEYOND_NOISE * Math.sqrt(sum(samples.map(({ variance }) => variance)));
 
 /** Another seed may lose much less for the same reasons. */
 const agrees = (own: EffectSample, { amount, loss }: EffectSample): boolean =>
@@ -42,7 +45,10 @@ const agrees = (own: EffectSample, { amount, loss }: EffectSample): boolean =>
 export function voteOfSeeds(own: EffectSample, others: Iterable<EffectSample>): SeedVote {
   const samples = [own];
   const count = { for: 0, against: 0, lossless: 0 };
-  const exceedsNoise = (): boolean => isBeyondNoise([own]) || isBeyondNoise(samples) || count.for === REPETITIONS;
+  // Four elections are all shorter by chance in one of 16 cases, but rarely half as long.
+  const isUnanimous = (): boolean =>
+    count.for === REPETITIONS && (!own.isDrawn || 2 * amountOf(samples) >= sum(samples.map(({ loss }) => loss)));
+  const exceedsNoise = (): boolean => isBeyondNoise([own]) || isBeyondNoise(samples) || isUnanimous();
   for (const sample of others) {
     samples.push(sample);
     count[sample.variance === 0 ? 'lossless' : agrees(own, sample) ? 'for' : 'against']++;

@@ -17,6 +17,7 @@ import { type LossPeriod, lossIn, lossPeriodsOf } from './loss-periods.ts';
 import { type LossRecord, lostAtTrafficOf } from './loss-record.ts';
 import type { LossSource } from './loss-sources.ts';
 import { withoutSamplingError } from './other-harms.ts';
+import { reseedingVarianceOf } from './reseeding-noise.ts';
 import { TRAFFIC } from './traffic-sources.ts';
 
 /** Positions of the sources that are left out, ascending. The positions after those of the sources stand for settings that are relaxed. */
@@ -54,6 +55,8 @@ export interface EffectOptions {
   readonly urgency: number;
   /** The attribution by timing names one of its sources. */
   readonly isSuspected?: boolean;
+  /** Its sources may have done no more than shift later draws, so the effect must also exceed the noise of `reseeding-noise.ts`. */
+  readonly mayOnlyReseed?: boolean;
   /** A loss may exceed that of the run with all sources. By default it counts only up to that, since no more is to be explained. */
   readonly isUnbounded?: boolean;
 }
@@ -78,10 +81,10 @@ export class CauseEvidence {
   readonly unit: number;
   readonly seeds: readonly number[];
   readonly isScripted: boolean;
-  /** By seed and key. `lost`: at the traffic of the run with all sources. */
+  /** By seed and key. `lost`: at the traffic of the run with all sources. `variance`: that of reseeding, by slot. */
   private readonly made = new Map<
     number,
-    Map<string, { removed: Removed; run: LossRecord; lost: readonly number[] }>
+    Map<string, { removed: Removed; run: LossRecord; lost: readonly number[]; variance: readonly number[] }>
   >();
   private readonly failed = new Set<string>();
   private readonly periods = new Map<number, LossPeriod[]>();
@@ -105,7 +108,7 @@ export class CauseEvidence {
     const hasOtherTraffic = removed.some((source) => this.sources[source]?.kind === TRAFFIC);
     const counted = baseline !== undefined && hasOtherTraffic ? lostAtTrafficOf(baseline, run) : run.lost;
     const lost = baseline === undefined ? counted : withoutSamplingError(baseline, run, counted);
-    getOrCreate(this.made, seed, () => new Map()).set(key, { removed, run, lost });
+    getOrCreate(this.made, seed, () => new Map()).set(key, { removed, run, lost, variance: reseedingVarianceOf(run) });
   }
 
   /** The experiments that questions have needed since the last call, in the order of those questions. */
@@ -157,7 +160,7 @@ export class CauseEvidence {
 
   /** Whether the contrast is positive. Undefined while an experiment of the period's own seed is missing. */
   effect(period: LossPeriod, contrast: Contrast, options: EffectOptions): MeasuredEffect | undefined {
-    const own = this.sample(period, contrast, options.urgency, options.isUnbounded ? Infinity : period.loss);
+    const own = this.sample(period, contrast, options);
     return own && { amount: own.amount, verdict: this.judge(period, contrast, own, options) };
   }
 
@@ -186,17 +189,13 @@ export class CauseEvidence {
   }
 
   /** Counts vary more than Poisson counts near saturation, and one event can change all that follows. Only other seeds show that. */
-  private *repetitions(
-    period: LossPeriod,
-    contrast: Contrast,
-    { isUnbounded }: EffectOptions,
-  ): Generator<EffectSample> {
+  private *repetitions(period: LossPeriod, contrast: Contrast, options: EffectOptions): Generator<EffectSample> {
     for (const seed of this.seeds.filter((each) => each !== period.run.seed).slice(0, REPETITIONS)) {
       const run = this.run(seed, [], URGENCY.repetition);
       if (run === undefined) return;
       const twin = this.twinOf(period, run);
       if (twin === undefined) continue;
-      const sample = this.sample(twin, contrast, URGENCY.repetition, isUnbounded ? Infinity : twin.loss);
+      const sample = this.sample(twin, contrast, { ...options, urgency: URGENCY.repetition });
       if (sample === undefined) return;
       yield sample;
     }
@@ -212,20 +211,29 @@ export class CauseEvidence {
     return moved ?? { ...period, run, loss };
   }
 
-  private sample(period: LossPeriod, contrast: Contrast, urgency: number, most: number): EffectSample | undefined {
+  private sample(
+    period: LossPeriod,
+    contrast: Contrast,
+    { urgency, isUnbounded, mayOnlyReseed }: EffectOptions,
+  ): EffectSample | undefined {
+    const most = isUnbounded ? Infinity : period.loss;
     if (most === 0) return { amount: 0, variance: 0, loss: 0 };
     const losses = contrast.map(([, removed]) => this.loss(period, removed, urgency));
     if (losses.includes(undefined)) return undefined;
     const terms = contrast.map(([factor, removed], i) => {
-      const loss = losses[i] ?? 0;
+      const whole = losses[i] ?? 0;
+      const loss = Math.min(most, whole);
+      const made = this.made.get(period.run.seed)?.get(keyOf(period.run.seed, removed));
+      const counted = lossIn(period, made?.run.lost ?? []);
       // In a run with less traffic, each lost request stands for several.
-      const counted = lossIn(period, this.known(period.run.seed, removed)?.lost ?? []);
-      return { factor, loss: Math.min(most, loss), weight: counted > 0 ? Math.max(1, loss / counted) : 1 };
+      const ofCounts = this.unit * loss * (counted > 0 ? Math.max(1, whole / counted) : 1);
+      const scale = mayOnlyReseed && counted > 0 ? loss / counted : 0;
+      const ofDraws = scale * scale * lossIn(period, made?.variance ?? []);
+      return { amount: factor * loss, ofCounts: factor * factor * ofCounts, ofDraws: factor * factor * ofDraws };
     });
-    return {
-      loss: period.loss,
-      amount: sum(terms.map(({ factor, loss }) => factor * loss)),
-      variance: this.unit * sum(terms.map(({ factor, loss, weight }) => factor * factor * loss * weight)),
-    };
+    const [amount, ofCounts, ofDraws] = (['amount', 'ofCounts', 'ofDraws'] as const).map((key) =>
+      sum(terms.map((term) => term[key])),
+    );
+    return { loss: period.loss, amount, variance: ofCounts + ofDraws, isDrawn: ofDraws > ofCounts };
   }
 }

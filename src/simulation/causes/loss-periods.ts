@@ -25,15 +25,25 @@ const GAP = 0.02;
 /** Backlogs drain and callers back off for about this long after a source has ended. */
 export const AFTERMATH: Micros = MINUTE;
 
-/** In the order of time. */
-export function joinSpans<Span extends SecondsSpan>(
+/** An *episode* is a series of losses without a longer gap than this, which is the usual time between two probes. */
+const EPISODE_GAP_SECONDS = 1;
+
+type Joined<Span> = SecondsSpan & { readonly parts: Span[] };
+
+export const joinSpans = <Span extends SecondsSpan>(
   spans: readonly Span[],
   { seconds }: Pick<LossRecord, 'seconds'>,
-): (SecondsSpan & { readonly parts: Span[] })[] {
+): Joined<Span>[] => joinWithin(spans, GAP * seconds);
+
+export const episodesOf = (losses: readonly TimedLoss[]): Joined<TimedLoss>[] =>
+  joinWithin(losses, EPISODE_GAP_SECONDS);
+
+/** In the order of time. */
+function joinWithin<Span extends SecondsSpan>(spans: readonly Span[], gapSeconds: number): Joined<Span>[] {
   const joined: { startSeconds: number; endSeconds: number; readonly parts: Span[] }[] = [];
   for (const span of spans.toSorted((a, b) => a.startSeconds - b.startSeconds)) {
     const last = joined.at(-1);
-    if (last === undefined || span.startSeconds - last.endSeconds > GAP * seconds) {
+    if (last === undefined || span.startSeconds - last.endSeconds > gapSeconds) {
       joined.push({ startSeconds: span.startSeconds, endSeconds: span.endSeconds, parts: [span] });
       continue;
     }

@@ -14,7 +14,7 @@ import { type CauseEvidence, difference, isInDoubt, MATERIAL, stands } from '../
 import type { LossPeriod } from '../loss-periods.ts';
 import { amountOf } from '../loss-record.ts';
 import { INVOLVED_MAX, involvedSources } from './involved-sources.ts';
-import { ascending, except, type LossPart, scaledTo } from './loss-part.ts';
+import { ascending, except, isJoint, type LossPart, scaledTo } from './loss-part.ts';
 import { PeriodInquiry } from './period-inquiry.ts';
 import { sufficientParts } from './sufficient-sets.ts';
 
@@ -31,7 +31,7 @@ export function explainPeriod(period: LossPeriod, evidence: CauseEvidence): Loss
   const during = inquiry.acting.filter((source) => untried.includes(source));
   return withRest(
     inquiry,
-    parts.map((part) => ({ ...part, during })),
+    parts.flatMap((part) => withNeededSources(inquiry, { ...part, during })),
   ).filter(({ amount }) => amount > 1e-9);
 }
 
@@ -61,6 +61,13 @@ function partsOfInvolved(inquiry: PeriodInquiry, involved: readonly number[]): L
   if (areIndependent) return scaledTo(total, partsOfNeeded(inquiry, involved));
   const parts = involved.length > INVOLVED_MAX ? undefined : sufficientParts(inquiry, involved, total);
   return parts && scaledTo(total, parts);
+}
+
+/** A joint cause claims that its loss goes without each of its sources, which the subsets, run without all other sources, do not show. */
+function withNeededSources(inquiry: PeriodInquiry, part: LossPart): LossPart[] {
+  if (!isJoint(part)) return [part];
+  const needed = part.sets[0].filter((source) => stands(inquiry.marginal(source)));
+  return needed.length === 0 ? [] : [{ ...part, sets: [needed] }];
 }
 
 /** Step 4. */

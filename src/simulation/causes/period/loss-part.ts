@@ -12,6 +12,9 @@ export interface LossPart {
   readonly isClose?: boolean;
 }
 
+/** Whether it needs all of several sources, and has no alternative. */
+export const isJoint = ({ sets }: Pick<LossPart, 'sets'>): boolean => sets.length === 1 && sets[0].length > 1;
+
 /** Keeps the proportions of the parts, and makes them add up to `total`. */
 export function scaledTo(total: number, parts: readonly LossPart[]): LossPart[] {
   const factor = total / amountOf(parts);

@@ -36,7 +36,10 @@ export class PeriodInquiry {
       earlier.map((source) => {
         const isSuspected = period.suspects.includes(source);
         const urgency = isSuspected ? URGENCY.suspect : URGENCY.other;
-        return [source, evidence.effect(period, difference([], [source]), { urgency, isSuspected })];
+        return [
+          source,
+          evidence.effect(period, difference([], [source]), { urgency, isSuspected, mayOnlyReseed: !isSuspected }),
+        ];
       }),
     );
   }
@@ -52,10 +55,14 @@ export class PeriodInquiry {
     return loss === undefined ? undefined : Math.min(loss, this.loss);
   }
 
-  /** `of`: the sources whose effect the contrast is. */
+  /** `of`: the sources of which any may have the effect. Timing never suspects a combination, so it is empty for one. */
   effect(contrast: Contrast, of: readonly number[]): MeasuredEffect | undefined {
     const isSuspected = of.some((source) => this.period.suspects.includes(source));
-    return this.evidence.effect(this.period, contrast, { urgency: URGENCY.subset, isSuspected });
+    return this.evidence.effect(this.period, contrast, {
+      urgency: URGENCY.subset,
+      isSuspected,
+      mayOnlyReseed: !isSuspected,
+    });
   }
 
   /**

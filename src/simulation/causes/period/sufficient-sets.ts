@@ -55,7 +55,7 @@ function findSets(inquiry: PeriodInquiry, involved: readonly number[]): Sufficie
       alone,
       smaller.map((other) => other.contrast),
     );
-    const effect = inquiry.effect(contrast, set);
+    const effect = inquiry.effect(contrast, set.length === 1 ? set : []);
     if (effect === undefined) isComplete = false;
     else if (stands(effect)) found.push({ ...effect, set, contrast });
   }

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import { runText } from '../../engine/measure/overview/run-text.ts';
+import { causesOf, store, web } from './causes-of.ts';
+
+const UNRELATED = `duration: 50s
+services: {db: {kind: replicated-store, consensus: raft, instances: 5}}
+clients: {users: {target: db, arrivals: {poisson: 200/s}, timeout: 1s}}
+faults: [{name: A, crash: leader of db, at: 5s, for: 5s}, {name: B, isolate: leader of db, at: 35s, for: 8s}]`;
+
+/** The budget, in units of five million events, for the work of so many runs. Building one counts as 10,000. */
+const budgetOf = (runs: number, text: string, seed = 1): number =>
+  (runs * (runText(text, seed).run.events + 10_000)) / 5e6;
+
+describe('a joint cause', () => {
+  it.each([
+    ['four other seeds happen to have a shorter one too', 40, 20],
+    ['the budget ends before other seeds', 140, 4.5],
+  ])('is not made of an election that another fault has only reseeded, if %s', (_, seed, runs) => {
+    const { causes } = causesOf(UNRELATED, { seed, budget: budgetOf(runs, UNRELATED, seed) }).findings;
+    expect(causes.map(({ name }) => name).sort()).toEqual(['A', 'B']);
+  });
+
+  it.each([
+    [
+      'two of three replicas',
+      store('{name: A, crash: db-1, at: 5s, for: 60s}, {name: B, crash: db-2, at: 20s, for: 30s}'),
+    ],
+    [
+      'a wiped disk and a much later crash',
+      store('{name: A, wipe: db-1, at: 5s}, {name: B, crash: db-2, at: 50s, for: 25s}'),
+    ],
+    [
+      'a crash during a rush',
+      web(
+        '{schedule: [{rate: 10/s}, {at: 40s, rate: 28/s, for: 60s}]}',
+        'faults: [{name: B, crash: web-1 and web-2, at: 45s, for: 50s}]',
+        ', healthChecks: {every: 1s, timeout: 500ms}',
+      ),
+    ],
+  ])('of %s is found without other seeds', (_, text) => {
+    // Three experiments are all subsets of one seed.
+    const { findings, experiments } = causesOf(text, { budget: budgetOf(3.75, text) });
+    expect(experiments?.runs).toBeLessThanOrEqual(4);
+    expect(findings.causes[0]).toMatchObject({ form: 'together', goneShare: expect.closeTo(1, 0) });
+  });
+});
