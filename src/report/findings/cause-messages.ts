@@ -69,9 +69,20 @@ function alternatives(sets: readonly (readonly string[])[]): string {
     : `any one of ${sets.map((set) => set.join(' + ')).join(', ')}`;
 }
 
-/** The name of a cause that has sources. `sets`: the labels of `MeasuredCause.sets`. */
+/** When a loss was, relative to sources that no experiment has tested. Empty without any. */
+export function timingText(
+  untested: readonly string[],
+  { after = [], isUntimed }: Pick<CauseFinding, 'after' | 'isUntimed'>,
+): string {
+  const active = untested.filter((label) => !after.includes(label));
+  return [
+    ...(active.length > 0 ? [`${isUntimed ? 'during or after' : 'during'} ${listOf(active, 'and')}`] : []),
+    ...(after.length > 0 ? [`after ${listOf(after, 'and')}`] : []),
+  ].join(', ');
+}
+
+/** The name of a cause whose sources were tested. `sets`: the labels of `MeasuredCause.sets`. */
 export function sourcesName(form: CauseForm | undefined, sets: readonly (readonly string[])[]): string {
-  if (form === 'during') return `during ${listOf(sets[0], 'and')}`;
   return form === 'either' ? alternatives(sets) : together(sets[0]);
 }
 

@@ -16,6 +16,7 @@ import {
   outcomeText,
   sourceEffect,
   sourcesName,
+  timingText,
   unlessClose,
   wholePercent,
   withoutText,
@@ -51,17 +52,13 @@ export const howOften = (perYear: number, result: Result): string => {
 };
 
 /** The service that failed first, and how. A later phase names its service if that is another. */
-function effectOf({
-  failure,
-  phases,
-  otherServices = [],
-  during,
-}: CauseFinding): Pick<ListedCause, 'service' | 'effect'> {
+function effectOf(cause: CauseFinding): Pick<ListedCause, 'service' | 'effect'> {
+  const { form, failure, phases, otherServices = [], during = [] } = cause;
   const steps = phases ?? (failure ? [failure] : []);
   const how = steps.map(({ service, mechanism }, i) =>
     mechanismText(i === 0 || service === steps[i - 1].service ? '' : service, mechanism),
   );
-  const effect = [how.join(', then '), during && `during ${listOf(during, 'and')}`].filter(Boolean).join(', ');
+  const effect = [how.join(', then '), form === 'during' ? '' : timingText(during, cause)].filter(Boolean).join(', ');
   const unnamed = otherServices.filter((other) => steps.every(({ service }) => service !== other));
   return {
     service: steps[0]?.service,
@@ -198,7 +195,7 @@ export function causeTables(findings: RunFindings, result: Result, isBrief: bool
 
 export const unmeasuredSentence = ({ causes }: RunFindings, result: Result): string | undefined =>
   result.causes?.experiments.isCutShort &&
-  causes.some(({ form, during, share }) => share >= LISTED.share && (form === 'during' || during))
+  causes.some(({ form, during, after, share }) => share >= LISTED.share && (form === 'during' || during || after))
     ? '--cause-budget tests more causes.'
     : undefined;
 

@@ -21,7 +21,10 @@ export type { AvailabilityFinding };
 
 export interface CauseFinding
   extends Partial<
-    Pick<MeasuredCause, 'form' | 'when' | 'phases' | 'otherServices' | 'without' | 'goneShare' | 'isClose'>
+    Pick<
+      MeasuredCause,
+      'form' | 'when' | 'phases' | 'otherServices' | 'without' | 'goneShare' | 'isClose' | 'isUntimed'
+    >
   > {
   /** The sources, what is short in the design, or a class of incidents. */
   readonly name: string;
@@ -36,6 +39,8 @@ export interface CauseFinding
   readonly amount: number;
   /** Other sources that acted at the time, and that no experiment left out. */
   readonly during?: readonly string[];
+  /** The labels of `MeasuredCause.after`. */
+  readonly after?: readonly string[];
   /** For a class of incidents: its number from 1, how often it occurs in a year, and the downtime of one. */
   readonly incidents?: { readonly number: number; readonly perYear: number; readonly downSeconds: number };
 }

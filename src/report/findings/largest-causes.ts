@@ -7,7 +7,15 @@ import type { IncidentEstimate, Result } from '../../engine/measure/result.ts';
 import { STEADY_TIME } from '../../simulation/shortcuts/incidents/summarize/describe-estimate.ts';
 import { classRows } from '../sections/estimate.ts';
 import { lostRequests } from '../verdict.ts';
-import { designName, isShortage, mechanismText, NO_FAULT, NO_SOURCE_NAME, sourcesName } from './cause-messages.ts';
+import {
+  designName,
+  isShortage,
+  mechanismText,
+  NO_FAULT,
+  NO_SOURCE_NAME,
+  sourcesName,
+  timingText,
+} from './cause-messages.ts';
 import type { AvailabilityFinding, CauseFinding, SourceFinding } from './findings.ts';
 import type { HarmFinding } from './harm-findings.ts';
 
@@ -30,7 +38,9 @@ export function measuredFindings(
   shortages?: Result['coreShortages'],
 ): CauseFinding[] {
   const labelsOf = (positions: readonly number[]): string[] => positions.map((source) => sources[source].label);
-  const nameOf = ({ form, sets, service, mechanism }: MeasuredCause): string => {
+  const nameOf = ({ form, sets, service, mechanism, after = [], isUntimed }: MeasuredCause): string => {
+    if (sets.length > 0 && form === 'during')
+      return timingText(labelsOf(sets[0]), { after: labelsOf(after), isUntimed });
     if (sets.length > 0) return sourcesName(form, sets.map(labelsOf));
     return form === 'design'
       ? designName({ service, mechanism }, measure, shortages)
@@ -39,7 +49,7 @@ export function measuredFindings(
   return causes
     .filter(({ mechanism }) => sources.length > 0 || mechanism !== '')
     .map((cause) => {
-      const { form, sets, share, service, mechanism, during, ...rest } = cause;
+      const { form, sets, share, service, mechanism, during, after, ...rest } = cause;
       const hasEffect = sets.length > 0 ? mechanism !== '' : form === 'design' && isShortage(cause, measure);
       return {
         name: nameOf(cause),
@@ -50,6 +60,7 @@ export function measuredFindings(
         share,
         amount: share * whole,
         ...(during && { during: labelsOf(during) }),
+        ...(after && { after: labelsOf(after) }),
         ...rest,
       };
     });
@@ -67,7 +78,7 @@ export function otherSources({ causes }: Result, harms: readonly HarmFinding[]):
   }));
 }
 
-/** Nothing was measured, so each loss is only said to be during its source. */
+/** Nothing was measured, and an attribution can name a source that has ended. */
 function byTiming({ rows, bySource }: CauseTable, whole: number): CauseFinding[] {
   const groups = new Map<
     string,
@@ -80,10 +91,10 @@ function byTiming({ rows, bySource }: CauseTable, whole: number): CauseFinding[]
     getOrCreate(groups, key, () => ({ sources, first: row, share: 0 })).share += row.share;
   }
   return [...groups.values()].map(({ sources, first: { service, cause }, share }) => ({
-    name: sources.length > 0 ? sourcesName('during', sources) : unexplainedName(service, cause),
+    name: sources.length > 0 ? timingText(sources[0], { isUntimed: true }) : unexplainedName(service, cause),
     form: 'during',
     sources,
-    ...(sources.length > 0 && effectFields(service, cause)),
+    ...(sources.length > 0 && { ...effectFields(service, cause), isUntimed: true as const }),
     share: Math.min(1, share),
     amount: share * whole,
   }));

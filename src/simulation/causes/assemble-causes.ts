@@ -10,20 +10,24 @@ import type { Attribution } from '../../engine/measure/causes/attribution.ts';
 import type { MeasuredCauses, SourceWithoutHarm } from '../../engine/measure/causes/measured-causes.ts';
 import { findActivity } from '../../engine/measure/causes/watch-mechanisms.ts';
 import { followsLoad } from '../../engine/measure/incidents/causes.ts';
+import type { DisturbanceSpan } from '../../engine/measure/result.ts';
 import { counterfactualOf, describeCause, mechanismKey, type PlacedPart, splitByMechanism } from './describe-cause.ts';
 import { type CauseEvidence, difference, isInDoubt, MATERIAL, stands, URGENCY } from './evidence.ts';
 import { type LossPeriod, lossesIn, lossIn, wholeRun } from './loss-periods.ts';
 import { type AttributedLoss, amountOf, type LossRecord } from './loss-record.ts';
 import { sourcesMeantBy } from './loss-sources.ts';
 import { explainPeriod } from './period/explain-period.ts';
-import type { LossPart } from './period/loss-part.ts';
+import { isJoint, type LossPart } from './period/loss-part.ts';
 import { narrowPeriod } from './period/narrow-period.ts';
 import { obviousBasis, obviousParts } from './period/obvious-causes.ts';
 import { TippingPoint } from './tipping-point.ts';
+import { splitByTiming } from './untested-sources.ts';
 
 export interface AssemblySetting {
   /** The losses of each run of the result, by seed. */
   readonly losses: ReadonlyMap<number, readonly AttributedLoss[]>;
+  /** `ExaminedRun.disturbances`, by seed. */
+  readonly disturbances: ReadonlyMap<number, readonly DisturbanceSpan[] | undefined>;
   /** The seed of the run that the report draws. */
   readonly shownSeed: number;
   /** Whether every run has the attribution of its losses. Otherwise they are all alike. */
@@ -122,12 +126,14 @@ export class CauseAssembly {
     const explained = evidence
       .periodsOf(run)
       .map((period) => ({ period, parts: obviousParts(period, evidence) ?? explainPeriod(period, evidence) }));
+    const { disturbances, shownSeed } = this.setting;
+    const spans = disturbances.get(evidence.isScripted ? shownSeed : run.seed);
     const all = explained.flatMap(({ parts }) => parts).sort((a, b) => b.amount - a.amount);
     return explained.flatMap(({ period, parts }) =>
-      parts.map((part) => {
+      parts.flatMap((part) => {
         const own = narrowPeriod(period, part, parts, evidence);
         const sets = this.withKnownPartners(part, period, parts, all.slice(0, all.indexOf(part)));
-        return { ...part, sets, period: own, losses: lossesIn(own, run) };
+        return splitByTiming({ ...part, sets, period: own, losses: lossesIn(own, run) }, evidence.sources, spans);
       }),
     );
   }
@@ -179,7 +185,15 @@ export class CauseAssembly {
           amount: (amount * weight) / whole,
         }));
       const suspects = sourcesMeantBy(sources, losses[0]);
-      return [{ basis: 'timing', sets: suspects.length === 0 ? [] : [suspects], amount, losses }];
+      return [
+        {
+          basis: 'timing',
+          sets: suspects.length === 0 ? [] : [suspects],
+          amount,
+          losses,
+          isUntimed: suspects.length > 0,
+        },
+      ];
     });
   }
 
@@ -224,10 +238,13 @@ function weightsOf(
   return weights;
 }
 
-/** A source that helped is not named for a loss for which other sources suffice. */
+/**
+ * A source that helped is not named for a loss for which other sources suffice. It stays beside a combination, whose loss would
+ * otherwise seem to go without any one of its sources.
+ */
 function withoutHelpers<Part extends LossPart>(part: Part, helpers: readonly number[]): Part {
   const sets = part.sets.filter((set) => !set.some((source) => helpers.includes(source)));
-  return sets.length === 0 ? part : { ...part, sets };
+  return sets.length === 0 || isJoint({ sets }) ? part : { ...part, sets };
 }
 
 /** A source that this seed happened to need for its collapse is not named beside those that every seed needs. */
@@ -240,9 +257,9 @@ function withoutUnneeded(part: PlacedPart, unneeded: readonly number[]): PlacedP
 
 /** The parts of each cause. Without a source, each way of losing is a cause, but all that follow from the load of a service are one. */
 function groupsOf(parts: readonly PlacedPart[]): PlacedPart[][] {
-  const keyOf = ({ sets, losses: [first] }: PlacedPart): string =>
+  const keyOf = ({ basis, sets, after = [], isUntimed = false, losses: [first] }: PlacedPart): string =>
     sets.length > 0
-      ? JSON.stringify(sets)
+      ? JSON.stringify(basis === 'timing' ? [sets, after, isUntimed] : sets)
       : `${first?.service}\n${followsLoad(first?.cause ?? '') ? 'load' : first?.cause}`;
   return [...groupBy(parts, (part) => `${part.basis}\n${keyOf(part)}`).values()];
 }

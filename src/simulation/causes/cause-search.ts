@@ -94,6 +94,7 @@ export class CauseSearch {
     }
     this.assembly = new CauseAssembly(this.evidence, {
       losses: new Map(runs.map((run) => [run.seed, attributedLosses(run, measure)])),
+      disturbances: new Map(runs.map(({ seed, disturbances }) => [seed, disturbances])),
       shownSeed: (runs.find(({ isShown }) => isShown) ?? runs[0]).seed,
       isAttributed: measure === availabilityOfMeasure(measure),
     });

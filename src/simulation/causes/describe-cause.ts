@@ -14,7 +14,7 @@ import { followsLoad } from '../../engine/measure/incidents/causes.ts';
 import type { CauseEvidence } from './evidence.ts';
 import { joinSpans, type LossPeriod, lossesIn, lossIn } from './loss-periods.ts';
 import { type AttributedLoss, amountOf, type LossRecord, type TimedLoss } from './loss-record.ts';
-import type { LossPart } from './period/loss-part.ts';
+import { except, type LossPart } from './period/loss-part.ts';
 import { obviousBasis } from './period/obvious-causes.ts';
 import { TippingPoint } from './tipping-point.ts';
 
@@ -23,6 +23,9 @@ export interface PlacedPart extends LossPart {
   readonly period?: LossPeriod;
   /** The losses that it is a part of. */
   readonly losses: readonly AttributedLoss[];
+  /** See `MeasuredCause`. */
+  readonly after?: readonly number[];
+  readonly isUntimed?: boolean;
 }
 
 /** A series of losses with less than this share of the largest one is a straggler, and no period of its own. */
@@ -227,6 +230,7 @@ export function describeCause(parts: readonly PlacedPart[], total: number, evide
   const otherServices = notableServices(ways).filter((service) => service !== example?.service);
   const begin = toSeconds(Math.max(0, ...(sets[0] ?? []).map((source) => evidence.sources[source].start)));
   const during = [...new Set(parts.flatMap((part) => part.during ?? []))];
+  const after = except([...new Set(parts.flatMap((part) => part.after ?? []))], during);
   const tipsByItself =
     form === 'design' &&
     period !== undefined &&
@@ -251,6 +255,8 @@ export function describeCause(parts: readonly PlacedPart[], total: number, evide
     ...(period && !(example && obviousBasis(example) === 'design') && whenOf(parts, period.run, begin)),
     ...(period && phasesOf(parts, period.run)),
     ...(during.length > 0 && { during }),
+    ...(after.length > 0 && { after }),
+    ...(parts.some((part) => part.isUntimed) && { isUntimed: true }),
     ...(without && { without: { ...without, ...(isBound && { isBound }) } }),
     ...(period && (form === 'cause' || form === 'together') && goneShareOf(parts, period.run, evidence)),
     ...(isClose && { isClose }),

@@ -8,7 +8,8 @@ import {
   type LossMeasure,
 } from '../../engine/measure/causes/measured-causes.ts';
 import { LOSS_SLOTS } from '../../engine/measure/overview/loss-bursts.ts';
-import type { RunResult, SecondsSpan } from '../../engine/measure/result.ts';
+import { DISTURBANCES_MAX } from '../../engine/measure/overview/watch-overview.ts';
+import type { DisturbanceSpan, RunResult, SecondsSpan } from '../../engine/measure/result.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
 import { type OtherHarm, otherHarmOf } from './other-harms.ts';
 
@@ -41,6 +42,8 @@ export interface ExaminedRun
   readonly otherHarm?: OtherHarm;
   /** It is the run that the report draws. Default: the first. */
   readonly isShown?: boolean;
+  /** When its sources acted. Absent unless it has kept all those times. */
+  readonly disturbances?: readonly DisturbanceSpan[];
 }
 
 /** Without `measure`, it serves a search by either availability. */
@@ -50,6 +53,7 @@ export function examinedPartOf(
   expectations: readonly Expectation[] = [],
 ): ExaminedRun {
   const { seed, events, virtualSeconds, incidents, lostRequests, lostOverTime, untouchedFaults, finalState } = run;
+  const disturbances = run.overview?.disturbances;
   return {
     seed,
     events,
@@ -63,6 +67,8 @@ export function examinedPartOf(
     availability: { time: run.availability.time, requests: run.availability.requests },
     ...(availabilityOfMeasure(measure) === undefined && { otherHarm: otherHarmOf(run, measure, expectations) }),
     isShown: run.overview !== undefined,
+    // An overview with too many keeps a part of them, which is more than half of its limit.
+    ...(disturbances && 2 * disturbances.length <= DISTURBANCES_MAX && { disturbances }),
   };
 }
 

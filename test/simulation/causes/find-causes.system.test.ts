@@ -238,9 +238,11 @@ describe('the cost of causes', () => {
     expect(text).toContain('--cause-budget');
   });
 
-  it('words the attribution of an earlier release as during', () => {
+  it('words the attribution of an earlier release as during or after', () => {
     const { causes: _, ...earlier } = causesOf(web(RUSH, HARMLESS), { budget: 0 }).result;
-    expect(renderSummary(earlier, { color: false, width: 200, isBrief: true })).toMatch(/during old fan .* not tested/);
+    expect(renderSummary(earlier, { color: false, width: 200, isBrief: true })).toMatch(
+      /during or after old fan .* not tested/,
+    );
   });
 });
 

@@ -89,7 +89,7 @@ export interface LossPhase extends SecondsSpan {
  * - `together`: all of several sources are needed.
  * - `either`: each of several sets of sources suffices.
  * - `design`: it is lost without any source.
- * - `during`: no experiment decided. The sources are those that acted at the time.
+ * - `during`: no experiment decided. The sources are those that acted at the time, or before it if `after` has them.
  */
 export type CauseForm = 'cause' | 'together' | 'either' | 'design' | 'during';
 
@@ -110,6 +110,10 @@ export interface MeasuredCause {
   readonly phases?: readonly LossPhase[];
   /** Other sources that acted at the time, and that no experiment left out. */
   readonly during?: readonly number[];
+  /** The untested sources that had ended when the loss began. For the form `during` they are a part of `sets`. Absent up to 0.8.0. */
+  readonly after?: readonly number[];
+  /** The times of the loss or of the untested sources are not known, so those that `after` lacks may have ended too. */
+  readonly isUntimed?: true;
   /** The run without one source: the worst such run for `together`, and the best for `either`. */
   readonly without?: Counterfactual;
   /** The part of its loss that goes, within its own periods, without its source or any one of its sources. Absent before 0.8.0. */

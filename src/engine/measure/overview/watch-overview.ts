@@ -27,7 +27,7 @@ import { type ServiceUse, useByWindow } from './server-use.ts';
 import { watchShardRequests } from './shard-requests.ts';
 import { UseLog } from './use-log.ts';
 
-const DISTURBANCES_MAX = 1000;
+export const DISTURBANCES_MAX = 1000;
 /** The costliest incident is that of the downtime if the probes lose this many times the share that the other clients lose. */
 const PROBES_LEAD = 1.25;
 
