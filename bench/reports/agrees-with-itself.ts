@@ -2,7 +2,7 @@
 import type { Finding } from '../combinations/properties/finding.ts';
 import { type Subject, smallSubject, wholeSubject } from './generate.ts';
 import { makeRuns, prepareComparison, resultOf, scenarioWith, type UserRequest } from './make-reports.ts';
-import { binsAddUp, causesFitPeriods } from './properties/harms.ts';
+import { binsAddUp, causesFitPeriods, duringMeansActive } from './properties/harms.ts';
 import { failuresFitIncidents, peaksAreMaxima } from './properties/incidents.ts';
 import { filesAgree, rowsAgreeWithTitles, titlesAreUnique } from './properties/titles.ts';
 import { compareFollowsValue, limitsNear, objectivesFollowValues, runFollowsValue } from './properties/verdicts.ts';
@@ -23,6 +23,7 @@ function drawnRunAgrees({ source }: Subject, fastForward: 'always' | 'never'): F
     ...peaksAreMaxima(result),
     ...binsAddUp(result, runs[0]),
     ...causesFitPeriods(result),
+    ...duringMeansActive(resultOf(scenario, runs)),
   ];
 }
 

@@ -27,6 +27,9 @@ const NUMBER = new RegExp(`(\\d[\\d,]*)(?:\\.(\\d+))?(e[-+]?\\d+)? ?(${Object.ke
 /** The first number of a text. Zeros at the end of a whole number may come from rounding. */
 export function readNumber(text: string): PrintedNumber | undefined {
   if (/^none\b/.test(text)) return { value: 0, step: 0 };
+  const [, every] = /\b1 every (.*) runs/.exec(text) ?? [];
+  const runs = every === undefined ? undefined : readNumber(every);
+  if (runs !== undefined) return { value: 1 / runs.value, step: runs.step / runs.value / runs.value };
   const [, grouped, fraction, exponent = '', unit] = NUMBER.exec(text) ?? [];
   if (grouped === undefined) return undefined;
   const whole = grouped.replaceAll(',', '');

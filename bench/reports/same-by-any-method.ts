@@ -64,7 +64,8 @@ function numbersOf(result: Result, growth: number, limits: readonly Limit[]): Me
   });
   const rows = rowsOf(result).flatMap(({ label, value }): [string, number][] => {
     const isAmount = !EXTREMES.test(label) && !/%|median/.test(value);
-    return [[`row ${label}`, (readNumber(value)?.value ?? 0) / (isAmount ? growth : 1)]];
+    // The longest incident is called an outage if the answer is about another harm.
+    return [[`row ${label.replace('outage', 'incident')}`, (readNumber(value)?.value ?? 0) / (isAmount ? growth : 1)]];
   });
   return new Map([
     ...verdicts,

@@ -40,6 +40,28 @@ export function binsAddUp(result: Result, run: RunResult): Finding[] {
 const overlaps = (a: SecondsSpan, b: SecondsSpan): boolean =>
   a.startSeconds <= b.endSeconds && b.startSeconds <= a.endSeconds;
 
+/** A loss counts as during a fault for this long after its end, if it began before that. */
+const AFTERMATH_SECONDS = 60;
+
+/** For a result without experiments. A bin that touches a fault counts in full. */
+export function duringMeansActive(result: Result): Finding[] {
+  const { causes, causeMeasure = '' } = findingsOf(result);
+  const bins = harmBins(result).get(causeMeasure) ?? [];
+  const total = sum(bins.map(({ amount }) => amount));
+  return causes.flatMap(({ name, sources = [], share }) => {
+    const spans = (result.overview?.disturbances ?? [])
+      .filter((each) => sources.flat().includes(each.source ?? each.name))
+      .map((span) => ({ ...span, endSeconds: span.endSeconds + AFTERMATH_SECONDS }));
+    if (!/^during (?!or after)/.test(name) || spans.length === 0) return [];
+    const most = sum(bins.map((bin) => (spans.some((span) => overlaps(bin, span)) ? bin.amount : 0)));
+    return unless(
+      share * total <= most || isEqual(share * total, most),
+      'a loss is only during a fault that was active',
+      () => `${name}: ${share * total} of ${causeMeasure}, and ${most} at its times`,
+    );
+  });
+}
+
 export function causesFitPeriods(result: Result): Finding[] {
   const { causes, causeMeasure = '' } = findingsOf(result);
   const bins = harmBins(result).get(causeMeasure);

@@ -69,7 +69,7 @@ export function rowsAgreeWithTitles(result: Result, comparison: Comparison): Fin
   return [...(isCorrected ? [] : rowOfAnswer(result)), ...rowsOf(result)].flatMap(({ label, value }) => {
     const same = values.find(({ title }) => title === label || title === label.replace(/ \(.*\)$/, ''));
     if (same === undefined || (isCorrected && value.startsWith('about'))) return [];
-    const isRare = /^1 every|^< 1/.test(value);
+    const isRare = value.startsWith('< 1');
     return unless(
       isRare ? same.value < 1 : reads(readNumber(value), same.value),
       PROPERTY,

@@ -134,9 +134,9 @@ const titled = (kind: 'text' | 'number', ...titles: string[]): ReportTable['colu
 export function causeTables(findings: RunFindings, result: Result, isBrief: boolean): ReportTable[] {
   const { causeMeasure, harms, otherSources, settings } = findings;
   const basis = basisOf(findings, result);
-  const listed = listedCauses(findings, result, isBrief).filter(
-    ({ share, name }) => !isBrief || (share >= LISTED.share && name !== NO_SOURCE_NAME),
-  );
+  const notable = listedCauses(findings, result, isBrief).filter(({ share }) => !isBrief || share >= LISTED.share);
+  // Beside other causes the unexplained part stays, or they would seem to have all of the harm.
+  const listed = isBrief && notable.every(({ name }) => name === NO_SOURCE_NAME) ? [] : notable;
   const short = listed.map(withoutRepetition);
   const causes = isBrief && short.every(({ effect }) => !effect) ? short : listed;
   const hasShares = causes.length > 1 || causeMeasure !== harms[0]?.measure;

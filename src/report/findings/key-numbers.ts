@@ -1,20 +1,18 @@
 /** The labelled numbers below the answer: both availabilities, lost data, objectives, recovery and latency. The page and the terminal show the same. */
 
 import { groupBy } from '../../core/group-by.ts';
-import { sum } from '../../engine/measure/aggregate-runs.ts';
 import { askFamilies, findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
-import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
-import type { CombinedValue, Overview, Result, Summary } from '../../engine/measure/result.ts';
+import type { CombinedValue, Result, Summary } from '../../engine/measure/result.ts';
 import { USUAL_MARGINS } from '../../simulation/compare/findings/margins.ts';
-import { formatSeconds, formatWhole, quantileTexts } from '../format.ts';
+import { formatSeconds, quantileTexts } from '../format.ts';
 import { percentileRange } from '../interval-messages.ts';
 import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
-import { largestBacklog } from './backlog.ts';
 import { wholePercent } from './cause-messages.ts';
 import type { RunFindings } from './findings.ts';
 import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
+import { backlogNumber, incidentNumbers } from './incident-numbers.ts';
 import type { KeyNumber } from './key-number.ts';
 import { NINES_FROM, spanText } from './messages.ts';
 import { digits, roughAvailability, roughNines, roughPercent, roughSeconds } from './rounding.ts';
@@ -123,52 +121,7 @@ function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber 
   };
 }
 
-/** Requests that began during a fault still fail after it. A harm outlasts its cause only from this share of the incident on. After a brief cause, the recovery is the incident. */
-const OUTLASTING_SHARE = { least: 0.2, most: 0.95 };
-
-/** Probes see a partial outage as many short ones. The incident of the users counts if it is this many times as long. */
-const PARTIAL_OUTAGE = 2;
-/** With less downtime than this share of its length, an incident has spared some zones or probes. */
-const WHOLE_OUTAGE = 0.75;
-
-const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
-
-const longestOf = <Span extends SecondsSpan>(spans: readonly Span[]): Span | undefined =>
-  spans.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0);
-
-const lengthText = (span: SecondsSpan, isOpen = false): string =>
-  roughSeconds(lengthOf(span)) + (isOpen ? ', until the run ends' : '');
-
-/** Joins the bins that at most one bin parts. */
-function joinedBins(bins: readonly SecondsSpan[]): SecondsSpan[] {
-  const periods: SecondsSpan[] = [];
-  for (const bin of bins) {
-    const continues = bin.startSeconds - (periods.at(-1)?.endSeconds ?? -Infinity) < 1.5 * lengthOf(bin);
-    periods.push({ ...((continues && periods.pop()) || bin), endSeconds: bin.endSeconds });
-  }
-  return periods;
-}
-
-const BINS_MIN = 4;
 const EVENTS_MAX = 2;
-
-/** A period is divided into this many parts, each of which must have failures. */
-const PARTS = 20;
-/** With more disturbances, adjacent bins may hold separate incidents. */
-const DISTURBANCES_MAX = 10;
-
-/** The period over which most failures are spread evenly. Sparse failures form no incident, or only short ones by chance. */
-function steadyFailures({ requests, disturbances }: Overview): SecondsSpan | undefined {
-  const lossy = requests.filter(({ lost }) => lost > 0);
-  if (lossy.length < PARTS || disturbances.length > DISTURBANCES_MAX) return undefined;
-  const span = { startSeconds: lossy[0].startSeconds, endSeconds: lossy[lossy.length - 1].endSeconds };
-  const parts = new Array<number>(PARTS).fill(0);
-  for (const { startSeconds, lost } of lossy)
-    parts[Math.floor((PARTS * (startSeconds - span.startSeconds)) / lengthOf(span))] += lost;
-  return parts.every((lost) => lost > 0) && PARTS * parts.toSorted((a, b) => a - b)[PARTS >> 1] >= sum(parts) / 2
-    ? span
-    : undefined;
-}
 
 /** Without a table of causes, these say what the system went through. */
 function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): KeyNumber[] {
@@ -179,94 +132,6 @@ function eventNumbers({ causes }: RunFindings, { overview, summary }: Result): K
       label: 'Disturbance',
       value: more.length > 0 ? category : `${first.title ?? first.name}, ${spanText(first)}`,
     }));
-}
-
-/** How long the incident went on after the last source that experiments have named for it. */
-function recoveryText(
-  incident: SecondsSpan,
-  causes: RunFindings['causes'],
-  { disturbances, seed }: Overview,
-): string | undefined {
-  const overlaps = (span: SecondsSpan): boolean =>
-    span.startSeconds < incident.endSeconds && span.endSeconds >= incident.startSeconds;
-  const names = disturbances.filter(overlaps).map(({ name }) => name);
-  // A cause has the time at which its requests ended, which is after the incident if they hung.
-  const own = causes.filter(
-    ({ when, sources = [] }) =>
-      when?.seed === seed &&
-      (overlaps(when) ||
-        (when.startSeconds >= incident.endSeconds && sources.flat().some((name) => names.includes(name)))),
-  );
-  if (own.some(({ form }) => form === 'during')) return undefined;
-  const sources = own.flatMap((cause) => cause.sources?.flat() ?? []);
-  const [last] = disturbances
-    .filter((each) => sources.includes(each.name) && overlaps(each))
-    .sort((a, b) => b.endSeconds - a.endSeconds);
-  const seconds = last ? incident.endSeconds - last.endSeconds : 0;
-  const share = seconds / lengthOf(incident);
-  return share > OUTLASTING_SHARE.least && share < OUTLASTING_SHARE.most
-    ? `${roughSeconds(seconds)} after “${last.name}” ended`
-    : undefined;
-}
-
-/** Those of the run in the picture. */
-function incidentNumbers(
-  { availability, harms, causes }: RunFindings,
-  { runs, overview, overviewFinalState, scenario, summary }: Result,
-): MaybeNumber[] {
-  const run = runs.find(({ seed }) => seed === overview?.seed);
-  if (run === undefined || summary.estimate) return [];
-  const note = runs.length > 1 ? `seed ${run.seed}` : undefined;
-  const [worst] = harms;
-  if (overview !== undefined && worst?.objective !== undefined) {
-    const { allowed } = worst.objective;
-    const { bins = [] } = overview.harms?.find(({ metric }) => metric === worst.measure) ?? {};
-    const missed = longestOf(joinedBins(bins.filter(({ amount, of = 1 }) => amount / of > allowed)));
-    // Within a few bins, the length is not known.
-    if (missed && lengthOf(missed) > BINS_MIN * lengthOf(bins[0]))
-      return [{ label: 'Longest incident', value: lengthText(missed, missed.endSeconds >= overview.endSeconds), note }];
-  }
-  const isOfWorst = worst?.kind !== 'lost data' && worst?.kind !== 'violation' && worst?.service === undefined;
-  const { longestIncident, failure } = overviewFinalState ?? {};
-  const ofProbes = longestOf(run.incidents);
-  const isPartial = ofProbes && longestIncident && lengthOf(longestIncident) > PARTIAL_OUTAGE * lengthOf(ofProbes);
-  const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
-  const steady = overview && availability?.measure === 'requests' ? steadyFailures(overview) : undefined;
-  if (steady && lengthOf(steady) > PARTIAL_OUTAGE * (longest ? lengthOf(longest) : 0))
-    return [{ label: 'Duration of failures', value: `about ${lengthText(steady)}`, note }];
-  if (longest === undefined) return [];
-  const isLocal = longest === ofProbes && ofProbes.downSeconds < WHOLE_OUTAGE * lengthOf(ofProbes);
-  const reachesEnd =
-    longest.endSeconds >= scenario.durationSeconds || longest.endSeconds > (failure?.sinceSeconds ?? Infinity);
-  const isOpen = longest === ofProbes ? ofProbes?.censored : reachesEnd;
-  const partial = isLocal && `partial, so it counts as ${roughSeconds(ofProbes.downSeconds)} of downtime`;
-  const recovery = !isOpen && overview && recoveryText(longest, causes, overview);
-  return [
-    {
-      label: isOfWorst ? 'Longest incident' : 'Longest outage',
-      value: lengthText(longest, isOpen),
-      note: [partial, note].filter(Boolean).join('; ') || undefined,
-    },
-    recovery ? { label: 'Time to recover', value: recovery, note } : undefined,
-  ];
-}
-
-function backlogNumber({ overview, runs, summary }: Result): MaybeNumber {
-  const backlog = overview && !summary.estimate && largestBacklog(overview);
-  if (!backlog) return undefined;
-  const { peak, largestMean, bins } = backlog;
-  const ofBins = longestOf(joinedBins(bins)) as SecondsSpan;
-  // Within a few bins, the length is not known.
-  const span = backlog.span ?? (lengthOf(ofBins) > BINS_MIN * lengthOf(bins[0]) ? ofBins : undefined);
-  const size =
-    peak === undefined
-      ? `up to ${formatWhole(digits(largestMean, 2))} on average over ${lengthText(bins[0])}`
-      : `peaks at ${formatWhole(peak)}`;
-  return {
-    label: `Backlog (${backlog.service})`,
-    value: span ? `${size}, lasts about ${lengthText(span, span.endSeconds >= overview.endSeconds)}` : size,
-    note: runs.length > 1 ? `seed ${overview.seed}` : undefined,
-  };
 }
 
 /** Empty if the interval is within the margin of a tie. The table of times has it in any case. */

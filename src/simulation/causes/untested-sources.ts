@@ -4,27 +4,44 @@ import { groupBy } from '../../core/group-by.ts';
 import { toSeconds } from '../../core/time.ts';
 import type { DisturbanceSpan, SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
 import type { PlacedPart } from './describe-cause.ts';
-import { episodesOf } from './loss-periods.ts';
+import { AFTERMATH, episodesOf } from './loss-periods.ts';
 import { amountOf, type TimedLoss } from './loss-record.ts';
 import { isUnattributed, type LossSource } from './loss-sources.ts';
 
 type Timing = 'during' | 'after' | 'not begun' | 'unknown';
 
-/** `disturbances`: all of the episode's run, if they are known. Only they have the times of a source that recurs or is healed. */
-function timingOf(
-  source: LossSource,
-  episode: SecondsSpan,
-  disturbances: readonly DisturbanceSpan[] | undefined,
-): Timing {
+/** When a source acted. `isKnown`: it was active for all of that time. */
+interface ActiveTimes {
+  readonly spans: readonly SecondsSpan[];
+  readonly isKnown: boolean;
+}
+
+/** `disturbances`: all of the run, if they are known. Only they have the times of a source that recurs or is healed. */
+function activeTimesOf(source: LossSource, disturbances: readonly DisturbanceSpan[] | undefined): ActiveTimes {
   const isFault = source.fault !== undefined;
   const observed = disturbances?.filter(({ name, source: label = name }) => label === source.label) ?? [];
   // A random fault may never occur. Other sources may act without a span of their own.
-  const isObserved = observed.length > 0 || (disturbances !== undefined && isFault && !isUnattributed(source));
+  if (observed.length > 0 || (disturbances !== undefined && isFault && !isUnattributed(source)))
+    return { spans: observed, isKnown: true };
   const planned = { startSeconds: toSeconds(source.start), endSeconds: toSeconds(source.end ?? Infinity) };
-  const begun = (isObserved ? observed : [planned]).filter((span) => span.startSeconds <= episode.endSeconds);
+  return { spans: [planned], isKnown: source.recurs === undefined && !isFault };
+}
+
+function timingOf({ spans, isKnown }: ActiveTimes, episode: SecondsSpan): Timing {
+  const begun = spans.filter((span) => span.startSeconds <= episode.endSeconds);
   if (begun.length === 0) return 'not begun';
   if (begun.every(({ endSeconds }) => endSeconds < episode.startSeconds)) return 'after';
-  return isObserved || (source.recurs === undefined && !isFault) ? 'during' : 'unknown';
+  return isKnown ? 'during' : 'unknown';
+}
+
+/** A steady loss is one episode. It is cut where a source begins and where its aftermath ends, or all of it would be during that source. */
+function episodesAround(losses: readonly TimedLoss[], sources: readonly ActiveTimes[]): ReturnType<typeof episodesOf> {
+  const isWithinReach = ({ spans }: ActiveTimes, loss: TimedLoss): boolean =>
+    spans.some(
+      (span) => span.startSeconds <= loss.endSeconds && loss.startSeconds <= span.endSeconds + toSeconds(AFTERMATH),
+    );
+  const byReach = groupBy(losses, (loss) => sources.map((times) => isWithinReach(times, loss)).join());
+  return [...byReach.values()].flatMap(episodesOf);
 }
 
 /**
@@ -41,10 +58,14 @@ export function splitByTiming(
   const losses: readonly TimedLoss[] = part.losses;
   if (losses.length === 0) return [{ ...part, isUntimed: true }];
   const untimed = losses.filter(({ isUntimed }) => isUntimed);
+  const times = untested.map((source) => activeTimesOf(sources[source], disturbances));
   const episodes = [
-    ...episodesOf(losses.filter(({ isUntimed }) => !isUntimed)).map((episode) => ({
+    ...episodesAround(
+      losses.filter(({ isUntimed }) => !isUntimed),
+      times,
+    ).map((episode) => ({
       losses: episode.parts,
-      timings: untested.map((source) => timingOf(sources[source], episode, disturbances)),
+      timings: times.map((own) => timingOf(own, episode)),
     })),
     ...untimed.map((loss) => ({ losses: [loss], timings: untested.map((): Timing => 'unknown') })),
   ];

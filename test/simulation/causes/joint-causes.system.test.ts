@@ -44,3 +44,16 @@ describe('a joint cause', () => {
     expect(findings.causes[0]).toMatchObject({ form: 'together', goneShare: expect.closeTo(1, 0) });
   });
 });
+
+it('a steady harm is not all during a short fault', () => {
+  const { findings } = causesOf(
+    `duration: 20min
+topology: {zones: [a, b], links: {cross-zone: {latency: 50ms}}}
+services: {db: {kind: replicated-store, replication: primary-backup, instances: 2, options: {acknowledge: asynchronous, reads: any}}}
+clients: {users: {target: db, arrivals: {poisson: 10/s}, mix: {read: 70%, write: 30%}, keys: {uniform: 1}}}
+faults: [{name: fan, slow-cpu: db-1, factor: 1.1, at: 10min, for: 1min}]`,
+    { budget: 0 },
+  );
+  // The fault and the minute after it are a tenth of the run.
+  expect(findings.causes.find(({ name }) => name === 'during fan')?.share).toBeCloseTo(0.1, 1);
+});

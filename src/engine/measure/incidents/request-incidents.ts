@@ -35,6 +35,9 @@ const GOOD_IN_A_ROW = { most: 30, least: 3, chance: 0.05 };
 /** An extrapolated span may hold a few failures in hours, which is no incident. */
 const BACKGROUND_LOSS = 0.001;
 
+/** Whether a count is worse than the `steady` one, by three standard deviations of a Poisson count. */
+export const standsOut = (count: number, steady: number): boolean => count > WORSE * steady + 3 * Math.sqrt(steady);
+
 /** `parts` are in the order of their starts. */
 function joined(parts: readonly Failures[]): Failures {
   const last = parts.reduce((a, b) => (b.end >= a.end ? b : a));
@@ -86,10 +89,8 @@ function endOf(all: Failures, { windows, successes }: OutcomeLog): Micros {
 export function incidentsOf(log: OutcomeLog, { rate, usual }: Traffic): RequestIncident[] {
   // Beside a steady loss, only a block of many requests shows a higher one.
   const length = Math.max(log.tick, usual > 0 ? REQUESTS_PER_SHARE / rate : 0);
-  const isUnusual = ({ start, end, count }: Failures): boolean => {
-    const steady = Math.max(usual, BACKGROUND_LOSS) * rate * Math.max(end - start, length);
-    return count > WORSE * steady + 3 * Math.sqrt(steady);
-  };
+  const isUnusual = ({ start, end, count }: Failures): boolean =>
+    standsOut(count, Math.max(usual, BACKGROUND_LOSS) * rate * Math.max(end - start, length));
   const blocks = [...groupBy(log.failures(), ({ start }) => Math.floor(start / length)).values()]
     .map(joined)
     .filter(isUnusual);
