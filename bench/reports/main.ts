@@ -35,6 +35,14 @@ if (tests.length === 0 || ![values.scenarios, values.first, ...positionals].ever
   process.exit(2);
 }
 
+function orCrash(check: () => Finding[]): Finding[] {
+  try {
+    return check();
+  } catch (error) {
+    return [{ property: 'no crash', detail: String(error) }];
+  }
+}
+
 function report(name: string, { source }: Subject, findings: readonly Finding[]): void {
   const lines = findings.map(({ property, detail }) => `${property}: ${detail}`);
   const file = join(values.out, `${name}.yaml`);
@@ -50,7 +58,7 @@ for (const [name, { subjectOf, check }] of tests) {
   let failed = 0;
   for (const [i, number] of numbers.entries()) {
     const subject = subjectOf(number);
-    const findings = check(subject, number);
+    const findings = orCrash(() => check(subject, number));
     if (findings.length > 0) report(`${name}-${number}`, subject, findings);
     failed += Number(findings.length > 0);
     if ((i + 1) % PROGRESS_EVERY === 0) console.error(`${name}: ${i + 1} of ${numbers.length} scenarios`);

@@ -12,8 +12,10 @@ interface Notation {
   near(value: number, limit: number): string;
 }
 
+/** Only an availability is rounded down. */
 const SHARE: Notation = {
-  usual: (share) => (share > 1 ? `${Number((100 * share).toPrecision(4))} %` : formatAvailability(share)),
+  usual: (share) =>
+    share > 0.5 && share <= 1 ? formatAvailability(share) : `${Number((100 * share).toPrecision(share > 1 ? 4 : 3))} %`,
   near: (share, limit) => `${besideLimit(share, limit, 0.01, 2)} %`,
 };
 const TIME: Notation = {

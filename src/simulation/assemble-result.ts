@@ -12,7 +12,7 @@ import { searchOfRuns } from './causes/cause-search.ts';
 import { harmRowOf } from './causes/other-harms.ts';
 import { coreShortagesOf } from './core-shortages.ts';
 import { evaluateAll, evaluateMetric, measureOfMetric } from './expectation.ts';
-import { expectationWarnings } from './expectation-warnings.ts';
+import { expectationWarnings, staleSampleWarnings } from './expectation-warnings.ts';
 import { probeCoverage } from './probe-coverage.ts';
 import { blindSafeguardsOf, runWarnings } from './run-warnings.ts';
 import { intervalContext, isOneOff } from './shortcuts/fault-schedule/interval-context.ts';
@@ -94,9 +94,13 @@ function assemble(
   const metricFamilies = storedFamilies(summary);
   const learning = learningWarnings(scenario).map(({ message }) => message);
   const ofLimits = expectationWarnings(scenario.expect, expectations, summary, runs.length || scenario.runs);
-  const warnings = [...(context.warnings ?? []), ...learning, ...runWarnings(runs), ...ofLimits].map(
-    (text) => `${text[0].toUpperCase()}${text.slice(1)}.`,
-  );
+  const warnings = [
+    ...(context.warnings ?? []),
+    ...learning,
+    ...runWarnings(runs),
+    ...ofLimits,
+    ...staleSampleWarnings(scenario.expect, expectations, summary),
+  ].map((text) => `${text[0].toUpperCase()}${text.slice(1)}.`);
   const probes = probeCoverage(scenario);
   const { overview, finalState } = runs.find((run) => run.overview !== undefined) ?? {};
   const assumptions = assumptionsOf(scenario, summary.causes);

@@ -1,4 +1,4 @@
-/** The warnings about expectations that hold, or are missed, for another reason than their author may think. */
+/** The warnings about values and expectations that mean less than their reader may think. */
 
 import { formatCount } from '../core/units/format-quantity.ts';
 import { metricInfo } from '../engine/measure/metric-info.ts';
@@ -23,6 +23,27 @@ export function limitsPerRun({ metric, operator, value }: Expectation, runs: num
 /** `unknown`: the requests of a run that have an unknown outcome. */
 export const leftOutTimeouts = (unknown: number): string =>
   `${unknown < 10 ? Number(unknown.toPrecision(2)) : formatCount(Math.round(unknown))} timeouts or lost connections per run`;
+
+/** A range that reaches this multiple of its estimate leaves it rough. */
+const ROUGH = 1.5;
+
+/** For the stores whose sample leaves the stale reads of skipped time rough, or an expectation about them open. */
+export function staleSampleWarnings(
+  expectations: readonly Expectation[],
+  outcomes: readonly ExpectationOutcome[],
+  { stores = {} }: Summary,
+): string[] {
+  return Object.entries(stores).flatMap(([name, { staleReads }]) => {
+    if (staleReads?.estimate === undefined) return [];
+    const { sampled, share } = staleReads.estimate;
+    const isOpen = expectations.some(
+      ({ metric }, i) => metric === `stores.${name}.staleReads` && outcomes[i].withinInterval,
+    );
+    if (!isOpen && share[1] <= ROUGH * staleReads.mean) return [];
+    const [low, high] = share.map((end) => Number((100 * end).toPrecision(2)));
+    return `the stale reads of ${name} in skipped time are estimated from ${formatCount(sampled)} simulated reads, so ${low} to ${high} % of all reads may be stale. --no-skip counts every read`;
+  });
+}
 
 /** Sentences without a full stop. `runs`: those of which the summary has the totals. */
 export function expectationWarnings(

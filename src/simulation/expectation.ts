@@ -135,8 +135,10 @@ export function isHarm(
   return metricInfo(metric).better === (isTooHigh ? 'lower' : 'higher');
 }
 
-/** The ends of the 95 % interval of a percentile or an availability, in the unit of the expectation. Empty without one. */
-function endsOf(expectation: Expectation, { percentiles, availability }: Summary): readonly number[] {
+/** The ends of the 95 % interval of a percentile, an availability or estimated stale reads, in the unit of the expectation. Empty without one. */
+function endsOf(expectation: Expectation, { percentiles, availability, stores = {} }: Summary): readonly number[] {
+  const store = Object.keys(stores).find((name) => expectation.metric === `stores.${name}.staleReads`);
+  if (store !== undefined) return stores[store].staleReads?.estimate?.share ?? [];
   const { ci95, openTail } = percentiles?.[expectation.metric] ?? {};
   if (openTail) return [openTail.low, Infinity];
   const measure = measureOfMetric(expectation.metric);

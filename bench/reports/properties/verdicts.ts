@@ -20,7 +20,10 @@ export function limitsNear({ metrics, variants }: Comparison, turn: number): str
   const measured = metrics.flatMap(({ name, unit, better }, i) => {
     const value = variants[0].means[i]?.mean ?? 0;
     const isWritable = value > 1e-3 && (unit === 'count' || unit === 'seconds' || (unit === 'share' && value < 1));
-    return isWritable && better !== 'neither' ? { name, unit, better, value } : [];
+    // The window of a whole run is measured, but an expectation cannot name it.
+    return isWritable && !name.startsWith('windowedUserUptime.') && better !== 'neither'
+      ? { name, unit, better, value }
+      : [];
   });
   const amounts = measured.filter(({ name }) => combiningRuleOf(name).over === 'sum');
   const availabilities = measured.filter(({ name }) => /^availability\.\w+$/.test(name));

@@ -16,7 +16,7 @@ import { digits, roughPercent } from './rounding.ts';
 /** The `effect` of a loss that needs no source. */
 export const NO_FAULT = 'no fault';
 /** The name of a harm of which nothing is known. */
-export const NO_SOURCE_NAME = 'not measured';
+export const NO_SOURCE_NAME = 'unexplained';
 const LABELS_MAX = 4;
 
 type Failure = NonNullable<CauseFinding['failure']>;

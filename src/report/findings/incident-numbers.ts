@@ -1,9 +1,10 @@
 /** The rows of a summary that say how long something lasted in the run that is drawn: its longest incident, its recovery and its backlog. */
 
+import { toSeconds } from '../../core/time.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
-import { standsOut } from '../../engine/measure/incidents/request-incidents.ts';
-import type { SecondsSpan } from '../../engine/measure/overview/overview-result.ts';
-import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
+import { PAUSE, standsOut } from '../../engine/measure/incidents/request-incidents.ts';
+import { type HarmBin, type SecondsSpan, SHARE_BINS } from '../../engine/measure/overview/overview-result.ts';
+import type { Overview, Result } from '../../engine/measure/result.ts';
 import { formatWhole } from '../format.ts';
 import { largestBacklog } from './backlog.ts';
 import type { RunFindings } from './findings.ts';
@@ -27,10 +28,10 @@ const lengthText = (span: SecondsSpan, isOpen = false): string =>
   roughSeconds(lengthOf(span)) + (isOpen ? ', until the run ends' : '');
 
 /** Joins the bins that at most one bin parts. */
-function joinedBins(bins: readonly SecondsSpan[]): SecondsSpan[] {
+function joinedBins(bins: readonly SecondsSpan[], width: number): SecondsSpan[] {
   const periods: SecondsSpan[] = [];
   for (const bin of bins) {
-    const continues = bin.startSeconds - (periods.at(-1)?.endSeconds ?? -Infinity) < 1.5 * lengthOf(bin);
+    const continues = bin.startSeconds - (periods.at(-1)?.endSeconds ?? -Infinity) < 1.5 * width;
     periods.push({ ...((continues && periods.pop()) || bin), endSeconds: bin.endSeconds });
   }
   return periods;
@@ -60,20 +61,43 @@ function steadyFailures({ requests, disturbances }: Overview): SecondsSpan | und
 /** The first tenth of a run shows its steady misses, as far as it lies before the first disturbance. */
 const FIRST_PART = 0.1;
 
+/** The spans in which at least half of all events missed. Their misses are so dense that the first and the last give their length. */
+function denseMisses(bins: readonly HarmBin[], width: number): SecondsSpan[] {
+  const spans: (SecondsSpan & { readonly amount: number; readonly rate: number })[] = [];
+  for (const { startSeconds, lastSeconds, amount, of = 0 } of bins) {
+    if (lastSeconds === undefined) return [];
+    const continues = startSeconds - (spans.at(-1)?.endSeconds ?? -Infinity) <= toSeconds(PAUSE.least);
+    const before = (continues && spans.pop()) || { startSeconds, amount: 0, rate: of / width };
+    spans.push({ ...before, endSeconds: lastSeconds, amount: before.amount + amount });
+  }
+  return spans.filter(
+    (span) => lengthOf(span) > toSeconds(PAUSE.least) && 2 * span.amount >= span.rate * lengthOf(span),
+  );
+}
+
 /** The longest period in which an objective is missed, and clearly more often than at the start. Undefined if its length is not known. */
 function longestMiss(
-  bins: HarmRow['bins'],
+  all: readonly HarmBin[],
   allowed: number,
   { disturbances, endSeconds }: Overview,
 ): SecondsSpan | undefined {
-  const width = Math.max(...bins.map(lengthOf));
+  const width = endSeconds / SHARE_BINS;
   const quiet = Math.min(FIRST_PART * endSeconds, ...disturbances.map(({ startSeconds }) => startSeconds));
-  const early = bins.filter((bin) => bin.endSeconds <= quiet);
+  const early = all.filter((bin) => bin.endSeconds <= quiet);
   const steady = sum(early.map(({ amount }) => amount)) / Math.max(1, Math.floor(quiet / width));
-  const missed = longestOf(
-    joinedBins(bins.filter(({ amount, of = 1 }) => amount / of > allowed && standsOut(amount, steady))),
+  const bins = all.filter(({ amount, of = 1 }) => amount / of > allowed && standsOut(amount, steady));
+  const lastOf = new Map(
+    bins.map((bin) => [bin.endSeconds, bin.endSeconds < endSeconds ? bin.lastSeconds : undefined]),
   );
-  return missed && lengthOf(missed) > BINS_MIN * width ? missed : undefined;
+  // Sparse misses can be absent from the first bins by chance, and extrapolated time has them in fractions.
+  const median = all.map(({ amount }) => amount).sort((a, b) => b - a)[SHARE_BINS / 2] ?? 0;
+  const thin = joinedBins(
+    bins.filter(({ amount }) => amount >= 1 && standsOut(amount, median)),
+    width,
+  )
+    .filter((span) => lengthOf(span) > BINS_MIN * width)
+    .map((span) => ({ ...span, endSeconds: lastOf.get(span.endSeconds) ?? span.endSeconds }));
+  return longestOf([...denseMisses(bins, width), ...thin]);
 }
 
 /** How long the incident went on after the last source that experiments have named for it. */
@@ -113,15 +137,18 @@ export function incidentNumbers(
   if (run === undefined || summary.estimate) return [];
   const note = runs.length > 1 ? `seed ${run.seed}` : undefined;
   const [worst] = harms;
-  const misses = worst?.objective && overview?.harms?.find(({ metric }) => metric === worst.measure)?.bins;
-  const missed = misses && overview && longestMiss(misses, worst.objective?.allowed ?? 0, overview);
-  if (missed)
+  const { longestIncident, failure } = overviewFinalState ?? {};
+  // Only failures miss an objective without a limit of time.
+  const { allowed = 0, withinSeconds } = worst?.objective ?? {};
+  const misses = withinSeconds && overview?.harms?.find(({ metric }) => metric === worst.measure)?.bins;
+  const missed = misses && overview && longestMiss(misses, allowed, overview);
+  const ofFailures = longestIncident && worst?.service === undefined ? lengthOf(longestIncident) : 0;
+  if (missed && lengthOf(missed) >= ofFailures)
     return [
       { label: 'Longest incident', value: lengthText(missed, missed.endSeconds >= scenario.durationSeconds), note },
     ];
   const isOfWorst =
-    worst?.kind !== 'lost data' && worst?.kind !== 'violation' && worst?.service === undefined && !misses;
-  const { longestIncident, failure } = overviewFinalState ?? {};
+    worst?.kind !== 'lost data' && worst?.kind !== 'violation' && worst?.service === undefined && (!misses || missed);
   const ofProbes = longestOf(run.incidents);
   const isPartial = ofProbes && longestIncident && lengthOf(longestIncident) > PARTIAL_OUTAGE * lengthOf(ofProbes);
   const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
@@ -149,7 +176,7 @@ export function backlogNumber({ overview, runs, summary }: Result): KeyNumber | 
   const backlog = overview && !summary.estimate && largestBacklog(overview);
   if (!backlog) return undefined;
   const { peak, largestMean, bins } = backlog;
-  const ofBins = longestOf(joinedBins(bins)) as SecondsSpan;
+  const ofBins = longestOf(joinedBins(bins, lengthOf(bins[0]))) as SecondsSpan;
   const span = backlog.span ?? (lengthOf(ofBins) > BINS_MIN * lengthOf(bins[0]) ? ofBins : undefined);
   const size =
     peak === undefined

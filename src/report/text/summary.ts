@@ -116,7 +116,7 @@ function pageLines({ blocks }: ReportSection, result: Result, paint: Paint, widt
 
 function expectationSection(result: Result, paint: Paint, isBrief: boolean): Section {
   const met = result.expectations.filter(({ pass }) => pass);
-  const isCounted = isBrief && met.length > MET_LISTED_MAX;
+  const isCounted = isBrief && met.length > MET_LISTED_MAX && met.every(({ totalOfRuns }) => totalOfRuns === undefined);
   const ordered = [...result.expectations.filter((expectation) => !expectation.pass), ...(isCounted ? [] : met)];
   const mark = ({ pass, undecided }: ExpectationOutcome): string =>
     pass ? paint('green', '✓') : undecided ? paint('yellow', '?') : paint('red', '✗');
@@ -124,7 +124,9 @@ function expectationSection(result: Result, paint: Paint, isBrief: boolean): Sec
   const lines = align(
     shown.map((expectation) => [
       plain(expectation.expression, 48),
-      isBrief && expectation.pass && expectation.value === 0 ? '' : formatOutcome(expectation, result),
+      isBrief && expectation.pass && expectation.value === 0 && !expectation.withinInterval
+        ? ''
+        : formatOutcome(expectation, result),
     ]),
     ['left', 'left'],
   );

@@ -8,3 +8,8 @@ export function entryPointsOf({ consensus, options }: ReplicatedStoreSpec): Entr
   if (consensusProtocols.get(consensus)?.readsAnywhere?.(options)) return 'any-read';
   return replicationSchemes.get(consensus)?.entryPoints(options) ?? 'one';
 }
+
+/** Whether a read can be stale without any fault, because any replica answers it from what it has. */
+export const mayReadStale = (spec: Parameters<typeof entryPointsOf>[0]): boolean =>
+  !['one', 'ends'].includes(entryPointsOf(spec)) &&
+  replicationSchemes.get(spec.consensus)?.guarantees(spec.options).linearizable !== true;

@@ -16,6 +16,7 @@ import type { Services } from '../../engine/service-runtime/service.ts';
 import { groupOf, groupsOf } from '../../engine/service-runtime/service.ts';
 import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import type { ObservedState, ServiceStatus } from '../../engine/service-runtime/service-status.ts';
+import { mayReadStale } from './entry-points.ts';
 import { storeRequests } from './failed-requests.ts';
 import { calledAsStore } from './install-client.ts';
 import { isWriteOnly } from './is-write-only.ts';
@@ -106,6 +107,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     stores: stores.map((store) => ({
       ...observedStore(store, cluster),
       isWriteOnly: isWriteOnly(store.spec.shard?.store ?? store.name, system),
+      mayReadStale: mayReadStale(store.spec),
     })),
   }),
   failures: storeFailures,

@@ -169,6 +169,7 @@ export class CauseEvidence {
     const strength = !isBeyondNoise([own]) ? 'noisy' : options.isSuspected ? 'suspected' : 'clear';
     const share = own.amount / period.loss;
     if (!(share >= MATERIAL)) return 'none';
+    if (own.amount <= this.unseenIn(period, contrast)) return 'unconfirmed';
     // Where the suspect is needed for the whole loss and nothing is lost at other times, even one lost request is no chance.
     if (options.isSuspected && share >= 1 - MATERIAL && (strength !== 'noisy' || !this.hasBackground(period.run)))
       return 'confirmed';
@@ -176,6 +177,14 @@ export class CauseEvidence {
     if (strength !== 'noisy' && this.involvesChance(contrast)) return 'confirmed';
     if (own.amount < NEGLIGIBLE * sum(period.run.lost)) return strength === 'noisy' ? 'none' : 'confirmed';
     return EFFECT_VERDICTS[strength][voteOfSeeds(own, this.repetitions(period, contrast, options))];
+  }
+
+  /**
+   * The harm that the samples of a contrast's runs may have missed in a period. A fault can end the skipping, and so reveal a rare
+   * harm that the run without it has too. Most other seeds would miss it alike.
+   */
+  private unseenIn({ run, slots }: LossPeriod, contrast: Contrast): number {
+    return slots.length * Math.max(...contrast.map(([, removed]) => this.known(run.seed, removed)?.slotStep ?? 0));
   }
 
   private hasBackground(run: LossRecord): boolean {

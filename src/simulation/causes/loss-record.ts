@@ -72,7 +72,7 @@ export function examinedPartOf(
   };
 }
 
-export interface LossRecord extends Pick<RunResult, 'activity'>, Pick<OtherHarm, 'slotError'> {
+export interface LossRecord extends Pick<RunResult, 'activity'>, Pick<OtherHarm, 'slotError' | 'slotStep'> {
   readonly seed: number;
   readonly seconds: number;
   readonly availability: number;
@@ -163,7 +163,14 @@ export function lossRecordOf(run: ExaminedRun, measure: LossMeasure): LossRecord
   const otherLosses = (['time', 'requests'] as const).map((of) =>
     of === measure ? 0 : 1 - (run.availability[of] ?? 1),
   );
-  const about = { seed: run.seed, seconds: run.virtualSeconds, availability, otherLosses, activity: run.activity };
+  const about = {
+    seed: run.seed,
+    seconds: run.virtualSeconds,
+    availability,
+    otherLosses,
+    activity: run.activity,
+    slotStep: run.otherHarm?.slotStep,
+  };
   const none = { ...about, loss: 0, lost: [], ended: [], losses: [] };
   if (amountOf(allLossesOf(run, measure)) === 0) return none;
   if (run.otherHarm !== undefined) {

@@ -8,6 +8,7 @@ import { findMetric } from '../../engine/measure/metric-families.ts';
 import { sectionOf } from '../../engine/measure/metric-family.ts';
 import { lookUpMetric } from '../../engine/measure/metrics.ts';
 import { LOSS_SLOTS } from '../../engine/measure/overview/loss-bursts.ts';
+import { SHARE_BINS } from '../../engine/measure/overview/overview-result.ts';
 import type { HarmRow, LossBurst, RunResult } from '../../engine/measure/result.ts';
 import { summarize } from '../../engine/measure/summarize.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
@@ -21,6 +22,8 @@ export interface OtherHarm {
   readonly of?: readonly number[];
   /** The standard error of the loss of a slot in skipped or extrapolated time. All those slots err alike. Absent: it has none. */
   readonly slotError?: number;
+  /** What one more harm in the sample would add to such a slot. A sample without any cannot rule that much out. Absent: nothing. */
+  readonly slotStep?: number;
   /** The run has kept the times that are known. */
   readonly hasTimes: boolean;
 }
@@ -33,8 +36,8 @@ const ROUNDING = 1e-9;
 const SAMPLED_PART = 0.5;
 /** In standard errors. */
 const BEYOND_SAMPLING = 3;
-/** The bins of a picture: a count shows single instants, and a share needs enough events. */
-const BINS = { count: 200, share: 100 };
+/** The picture of a count shows single instants. */
+const COUNT_BINS = 200;
 
 /** The events that a share is of, such as all reads. 1 for any other metric. */
 function eventsOf(run: RunResult, measure: LossMeasure): number {
@@ -78,6 +81,16 @@ function slotErrorOf(run: RunResult, measure: LossMeasure): number {
   return Math.sqrt(estimated * weight) / ((LOSS_SLOTS * seconds) / virtualSeconds);
 }
 
+/** Only stale reads can be both rare and part of an idle state. */
+function slotStepOf(
+  { stores = {}, skippedSeconds, virtualSeconds }: RunResult,
+  measure: LossMeasure,
+): Pick<OtherHarm, 'slotStep'> {
+  const store = Object.keys(stores).find((name) => measure === `stores.${name}.staleReads`);
+  const weight = store === undefined ? undefined : stores[store].staleSampling?.weight;
+  return weight === undefined ? {} : { slotStep: weight / ((LOSS_SLOTS * skippedSeconds) / virtualSeconds) };
+}
+
 /**
  * The losses of an experiment by slot, with those of `baseline` where the two differ only as their samples do. Each run estimates a whole
  * day from its own few minutes, so a source would otherwise be blamed for a difference at times at which it did nothing.
@@ -117,6 +130,7 @@ export function otherHarmOf(run: RunResult, measure: LossMeasure, expectations: 
     losses: rest.amount > ROUNDING * Math.max(1, amount) ? [...losses, rest] : losses,
     ...(of && { of }),
     ...(slotError > 0 && { slotError }),
+    ...slotStepOf(run, measure),
     hasTimes: run.overview !== undefined || measure === 'violations' || isExpectation,
   };
 }
@@ -125,7 +139,7 @@ export function otherHarmOf(run: RunResult, measure: LossMeasure, expectations: 
 export function harmRowOf(run: RunResult, metric: string): HarmRow | undefined {
   if (run.harmOverTime?.[metric] === undefined) return undefined;
   const { losses, of } = otherHarmOf(run, metric, []);
-  const count = of === undefined ? BINS.count : BINS.share;
+  const count = of === undefined ? COUNT_BINS : SHARE_BINS;
   const width = run.virtualSeconds / count;
   // A loss lies within one slot, but the start of a slot is rounded to microseconds.
   const binOf = ({ startSeconds, endSeconds }: TimedLoss): number =>
@@ -137,12 +151,13 @@ export function harmRowOf(run: RunResult, metric: string): HarmRow | undefined {
     .map(([bin, own]) => {
       const amount = sum(own.map((loss) => loss.amount));
       const events = of?.slice((bin * LOSS_SLOTS) / count, ((bin + 1) * LOSS_SLOTS) / count);
+      const lastSeconds = Math.max(...own.map(({ endSeconds }) => endSeconds));
       return {
         startSeconds: Math.min(...own.map(({ startSeconds }) => startSeconds)),
-        endSeconds: of ? (bin + 1) * width : Math.max(...own.map(({ endSeconds }) => endSeconds)),
+        endSeconds: of ? (bin + 1) * width : lastSeconds,
         amount,
         // Where all events have the harm, the two estimates can differ by their rounding.
-        ...(events && { of: Math.max(amount, sum(events)) }),
+        ...(events && { of: Math.max(amount, sum(events)), lastSeconds }),
       };
     });
   const found = findMetric(metric);

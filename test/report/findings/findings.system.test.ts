@@ -44,7 +44,7 @@ describe('the findings of a run', () => {
     const [chart] = allCharts(result, [run]);
     const { svg, warnings } = await chartToSvg(chart);
     expect(warnings).toEqual([]);
-    for (const text of ['noisy neighbour', 'Failed requests', 'Latency', 'web-2', 'waiting'])
+    for (const text of ['noisy neighbour', 'Failed requests', 'Latency', 'web-2', 'mean queue'])
       expect(svg).toContain(text);
   });
 

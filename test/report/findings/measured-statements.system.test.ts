@@ -118,6 +118,19 @@ describe('the time to recover', () => {
   });
 });
 
+it.each(['2min', '2h'])('an objective is missed while requests hang, in a run of %s', (duration) => {
+  // No request fails. All that begin in the pause of 25 s are answered after it.
+  const { brief } = summaryOf(
+    `duration: ${duration}
+services: {app: {kind: pool, instances: 1, serviceTime: 1ms}}
+clients: {users: {target: app, arrivals: {constant: 5/s}, timeout: 30s, retry: none}}
+objective: 99.99% within 200ms
+faults: [{pause: app-1, at: 15s, for: 25s}]`,
+    { budget: 0 },
+  );
+  expect(brief).toMatch(/Longest incident +25 s\n/);
+});
+
 describe('a split vote', () => {
   it('needs a second candidate', () => {
     const { findings } = summaryOf(`duration: 100s

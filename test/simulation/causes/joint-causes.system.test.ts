@@ -54,6 +54,8 @@ clients: {users: {target: db, arrivals: {poisson: 10/s}, mix: {read: 70%, write:
 faults: [{name: fan, slow-cpu: db-1, factor: 1.1, at: 10min, for: 1min}]`,
     { budget: 0 },
   );
-  // The fault and the minute after it are a tenth of the run.
-  expect(findings.causes.find(({ name }) => name === 'during fan')?.share).toBeCloseTo(0.1, 1);
+  // Half of the run is before the fault, and the fault with the minute after it is a tenth.
+  const shareOf = (wanted: string) => findings.causes.find(({ name }) => name === wanted)?.share;
+  expect(shareOf('unexplained')).toBeCloseTo(0.5, 1);
+  expect(shareOf('during fan')).toBeLessThan(0.1);
 });

@@ -167,3 +167,21 @@ it('says how much of a harm has no known time', () => {
   const lossy = { ...run, stores: { db: { lostWrites: 10 } }, harmOverTime: { [metric]: { bursts } } };
   expect(harmRowOf(lossy, metric)).toMatchObject({ bins: [{ amount: 3 }], untimed: 7 });
 });
+
+it('rare stale reads that a sample misses are neither ruled out nor blamed on a harmless fault', () => {
+  // A read is stale if it comes within about 10 ms of a write, at another replica. The fault only prevents the skipping.
+  const { result, findings } = causesOf(
+    `duration: 6h
+topology: {zones: [a, b, c], links: {cross-zone: {latency: 10ms}}}
+services: {db: {kind: replicated-store, replication: primary-backup, instances: 3, options: {acknowledge: asynchronous, reads: any}}}
+clients: {users: {target: db, arrivals: {poisson: 2/s}, mix: {read: 50%, write: 50%}, keys: {uniform: 1}}}
+faults: [{name: fan, slow-cpu: db-2, factor: 1.1, at: 4h, for: 1h}]
+expect: [stores.db.staleReads < 0.1%]`,
+    { seed: 42 },
+  );
+  expect(findings.causes.filter(({ form }) => form === 'cause')).toEqual([]);
+  expect(result.expectations[0].withinInterval).toBe(true);
+  expect(result.warnings?.join()).toMatch(
+    /estimated from \d+ simulated reads, so [\d.]+ to [\d.]+ % of all reads may be stale/,
+  );
+});

@@ -3,6 +3,7 @@
  * weighted Poisson count, which gets the gamma bound of Fay and Feuer. Without a failure among n equally weighted requests it is 3 / n.
  */
 import { gammaQuantile } from '../../../core/maths/gamma-quantile.ts';
+import { normalQuantile } from '../../../core/maths/normal-quantile.ts';
 import type { ClientSampling } from './fast-forward-result.ts';
 
 /** By client name. */
@@ -19,6 +20,25 @@ export function excessOf(variance: number, weight: number, confidence = CONFIDEN
   if (weight === 0) return 0;
   const failures = variance / (weight * weight);
   return weight * (gammaQuantile(failures + 1, confidence) - failures);
+}
+
+/** How a count of one run was estimated from a sample. */
+export interface CountSampling {
+  /** The simulated events behind the estimate. */
+  readonly sampled: number;
+  /** The events that one of those stands for, and the variance that the sample gives the count. */
+  readonly weight: number;
+  readonly variance: number;
+}
+
+/** The upper end of a two-sided 95 % range. */
+const UPPER = 0.975;
+
+/** The 95 % range of a count that is the total of several runs. */
+export function rangeOfCount(count: number, samplings: readonly CountSampling[]): [low: number, high: number] {
+  const total = (field: keyof CountSampling): number => samplings.reduce((sum, each) => sum + each[field], 0);
+  const below = normalQuantile(UPPER) * Math.sqrt(total('variance'));
+  return [Math.max(0, count - below), count + excessOf(total('variance'), total('weight') / samplings.length, UPPER)];
 }
 
 /** The share of all requests of these clients that may fail beyond the estimate. */

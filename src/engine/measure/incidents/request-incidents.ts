@@ -15,7 +15,7 @@ export interface RequestIncident extends Period {
   readonly count: number;
 }
 
-export interface Traffic {
+export interface SteadyTraffic {
   /** Requests a microsecond, on average. */
   readonly rate: number;
   /** The steady share of failures. */
@@ -86,7 +86,7 @@ function endOf(all: Failures, { windows, successes }: OutcomeLog): Micros {
 }
 
 /** In the order of time. Failures that do not stand out from the steady loss are in none. */
-export function incidentsOf(log: OutcomeLog, { rate, usual }: Traffic): RequestIncident[] {
+export function incidentsOf(log: OutcomeLog, { rate, usual }: SteadyTraffic): RequestIncident[] {
   // Beside a steady loss, only a block of many requests shows a higher one.
   const length = Math.max(log.tick, usual > 0 ? REQUESTS_PER_SHARE / rate : 0);
   const isUnusual = ({ start, end, count }: Failures): boolean =>

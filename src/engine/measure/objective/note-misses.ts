@@ -64,10 +64,12 @@ export function noteMisses(
       if (changes[i] === INVOKED || !isMeasured(period, madeAt[i])) continue;
       const { counts, slow, failed } = origins.get(subjects[i]);
       if (!counts) continue;
-      series.judge(times[i]);
-      if (changes[i] !== ANSWERED) series.add(times[i], 1, failed);
-      else if (times[i] - madeAt[i] > within) {
-        series.add(times[i], 1, slow);
+      // A request that hangs has missed the objective at its deadline, long before it ends.
+      const decidedAt = Math.min(times[i], madeAt[i] + within);
+      series.judge(decidedAt);
+      if (changes[i] !== ANSWERED) series.add(decidedAt, 1, failed);
+      else if (times[i] > decidedAt) {
+        series.add(decidedAt, 1, slow);
         simulatedSlow++;
       }
     }

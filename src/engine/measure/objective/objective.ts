@@ -3,10 +3,9 @@
  * The budget is the share of the requests that may be bad, over the whole measured period.
  */
 
-import { normalQuantile } from '../../../core/maths/normal-quantile.ts';
 import type { Micros } from '../../../core/time.ts';
 import { callName } from '../../kernel/observations/call-name.ts';
-import { excessOf } from '../fast-forward/sampling-error.ts';
+import { type CountSampling, rangeOfCount } from '../fast-forward/sampling-error.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 
 export interface ObjectiveSpec {
@@ -36,13 +35,8 @@ export interface RunObjective {
   readonly sampling?: ObjectiveSampling;
 }
 
-export interface ObjectiveSampling {
-  /** The simulated requests behind the estimates. */
-  readonly sampled: number;
-  /** The most requests that one of those stands for, by client, and the variance that the sample gives the number of bad requests. */
-  readonly weight: number;
-  readonly variance: number;
-}
+/** `weight` is the largest of any client, and the count is that of the bad requests. */
+export type ObjectiveSampling = CountSampling;
 
 /** Counts are means per run. */
 export interface ObjectiveSummary extends Omit<RunObjective, 'sampling'> {
@@ -82,8 +76,6 @@ export const objectiveMetrics = (summary: ObjectiveSummary): Record<keyof typeof
 
 /** 1 − 99.9 % is not exactly 0.001, and a run that uses exactly its budget has met the objective. */
 const ROUNDING = 1e-9;
-/** The upper end of a two-sided 95 % range. */
-const UPPER = 0.975;
 
 const budgetUsed = ({ share, requests, unanswered, slow }: RunObjective): number =>
   (unanswered + slow) / ((1 - share) * requests);
@@ -112,13 +104,10 @@ export function summarizeObjective(all: readonly (RunObjective | undefined)[]): 
 function estimateOf(runs: readonly RunObjective[], average: RunObjective): Pick<ObjectiveSummary, 'estimate'> {
   const samplings = runs.flatMap(({ sampling }) => sampling ?? []);
   if (samplings.length === 0) return {};
-  const total = (field: keyof ObjectiveSampling): number => samplings.reduce((sum, each) => sum + each[field], 0);
   const budget = (1 - average.share) * average.requests * runs.length;
-  const below = normalQuantile(UPPER) * Math.sqrt(total('variance'));
-  const above = excessOf(total('variance'), total('weight') / samplings.length, UPPER);
-  const used = budgetUsed(average);
-  const range = [Math.max(0, used - below / budget), Math.min(1 / (1 - average.share), used + above / budget)] as const;
-  return { estimate: { sampled: total('sampled'), budgetUsed: range } };
+  const [low, high] = rangeOfCount(budgetUsed(average) * budget, samplings);
+  const sampled = samplings.reduce((sum, each) => sum + each.sampled, 0);
+  return { estimate: { sampled, budgetUsed: [low / budget, Math.min(1 / (1 - average.share), high / budget)] } };
 }
 
 /** Whether the error of the sample leaves open if the objective is met on average. */

@@ -111,14 +111,25 @@ export interface ServiceRows {
   readonly series?: ServiceSeries;
 }
 
+export interface HarmBin extends SecondsSpan {
+  readonly amount: number;
+  /** For a harm that is a share: what the amount is a share of, in one of `SHARE_BINS` equal parts of the run. */
+  readonly of?: number;
+  /** Such a bin ends with its part. This is the time of its last harm. Absent before 0.9.0. */
+  readonly lastSeconds?: number;
+}
+
+/** A share needs enough events. */
+export const SHARE_BINS = 100;
+
 /** A harm other than failed requests, such as lost writes or late messages, by the time at which it was done. */
 export interface HarmRow {
   /** The name of its metric. */
   readonly metric: string;
   /** Such as `Lost writes`. */
   readonly title: string;
-  /** The spans that have any harm, in order. `of`: what the amount is a share of, for a harm that is a share. */
-  readonly bins: readonly (SecondsSpan & { readonly amount: number; readonly of?: number })[];
+  /** The spans that have any harm, in order. Each begins with its first harm. */
+  readonly bins: readonly HarmBin[];
   /** The amount that is in no bin, because its time is not known. Absent: none. */
   readonly untimed?: number;
 }

@@ -3,6 +3,7 @@ import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { ServerReadObservation } from '../../kernel/observations/store-data.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { sum } from '../aggregate-runs.ts';
 import type { TimedEvents } from '../harm-log.ts';
 import { isMeasured } from '../measured-requests.ts';
 import { hasMade, type KeyWrites, type OlderWrites, type WrittenKeys } from './key-writes.ts';
@@ -73,7 +74,7 @@ export interface StaleReads {
 /** `services`: the names under which the store is called. */
 export function watchStaleReads(
   trace: Trace,
-  { name, period, steady, left, harms }: WatchedStore,
+  { name, period, steady, left, harms, mayReadStale }: WatchedStore,
   services: ReadonlySet<string>,
   written: WrittenKeys,
 ): StaleReads {
@@ -158,7 +159,20 @@ export function watchStaleReads(
       stale += (state.skipped * state.stale) / state.reads;
       if (state.skippedTimes !== undefined) series?.addShare(state.skippedTimes, state.stale / state.reads, origin);
     }
-    return { reads, staleReads: stale / reads };
+    return { reads, staleReads: stale / reads, ...staleSampling() };
+  };
+  const staleSampling = (): StoreFigures => {
+    const sampled = [...states.values()].filter(({ reads, skipped }) => reads > 0 && skipped > 0);
+    if (!sampled.some(({ stale }) => stale > 0 || mayReadStale)) return {};
+    const total = (of: (state: (typeof sampled)[number], weight: number) => number): number =>
+      sum(sampled.map((state) => of(state, state.skipped / state.reads)));
+    return {
+      staleSampling: {
+        sampled: total(({ reads }) => reads),
+        weight: total(({ skipped }, weight) => skipped * weight) / total(({ skipped }) => skipped),
+        variance: total(({ stale }, weight) => stale * weight * weight),
+      },
+    };
   };
   return {
     mostBehind: () => seen.time,

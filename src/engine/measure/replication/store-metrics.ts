@@ -1,13 +1,17 @@
 /** The metrics of stores, named `stores.<service>.<name>`. A run has those that apply to its protocol or scheme. */
 
 import type { HistogramData } from '../../../core/statistics/histogram.ts';
+import { sum } from '../aggregate-runs.ts';
 import { aggregateMetrics } from '../combine/aggregate-metrics.ts';
+import { type CountSampling, rangeOfCount } from '../fast-forward/sampling-error.ts';
 import { type MetricFamily, titled } from '../metric-family.ts';
 import type { MeanOverRuns } from '../result.ts';
 
 /** What the shares and percentiles of a run are of. */
 interface StoreCases {
   readonly reads?: number;
+  /** Present if the stale reads of skipped time are estimated from simulated ones. */
+  readonly staleSampling?: CountSampling;
   readonly commit?: HistogramData;
   readonly execution?: HistogramData;
 }
@@ -88,14 +92,33 @@ const withComparableShares = (runs: readonly StoreFigures[]): readonly StoreFigu
     ? runs.map(({ staleReads: _, ...others }) => others)
     : runs;
 
+function summarize(runs: readonly StoreFigures[], seconds: readonly number[]): StoreSummary {
+  const summary = aggregateMetrics<StoreFigures, StoreSummary>(STORE_METRICS, withComparableShares(runs), seconds, {
+    form: 'intervals',
+  });
+  const samplings = runs.flatMap(({ staleSampling }) => staleSampling ?? []);
+  if (samplings.length === 0 || summary.staleReads === undefined) return summary;
+  const reads = sum(runs.map((run) => run.reads ?? 0));
+  const stale = sum(runs.map((run) => (run.staleReads ?? 0) * (run.reads ?? 0)));
+  const [low, high] = rangeOfCount(stale, samplings);
+  const sampled = sum(samplings.map((each) => each.sampled));
+  const estimate: SampledShare = { sampled, share: [low / reads, Math.min(1, high / reads)] };
+  return { ...summary, staleReads: { ...summary.staleReads, estimate } };
+}
+
 export const storeFamily: MetricFamily<StoreFigures> = {
   section: 'stores',
   position: 50,
   metrics: STORE_METRICS,
-  summarize: (runs, seconds) =>
-    aggregateMetrics<StoreFigures>(STORE_METRICS, withComparableShares(runs), seconds, { form: 'intervals' }),
+  summarize,
   censored: ({ isCatchingUp }) => (isCatchingUp ? ['catchUpSeconds'] : []),
 };
 
-/** Over the runs that have the metric. */
-export type StoreSummary = Readonly<Partial<Record<StoreFigure, MeanOverRuns>>>;
+/** The simulated reads behind an estimate, and the 95 % range that they leave for the share. */
+interface SampledShare {
+  readonly sampled: number;
+  readonly share: readonly [low: number, high: number];
+}
+
+/** Over the runs that have the metric. The stale reads have an `estimate` if those of skipped time come from a sample. */
+export type StoreSummary = Readonly<Partial<Record<StoreFigure, MeanOverRuns & { readonly estimate?: SampledShare }>>>;

@@ -33,6 +33,8 @@ export interface ObservedStore {
   readonly writesNeed?: number;
   /** No caller reads, so no write needs to be kept for judging reads. */
   readonly isWriteOnly?: boolean;
+  /** A read can be stale without any fault, so a sample without a stale read does not show that there are none. */
+  readonly mayReadStale?: boolean;
   /** For a store whose ranges each have a log. */
   readonly ranges?: ObservedRanges;
   /** Where copies are kept by key: see `ReplicationScheme.left`. */

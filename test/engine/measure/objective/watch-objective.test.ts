@@ -46,7 +46,7 @@ it('divides a bucket as its measured answers were, and notes the misses', () => 
   const { bursts, of } = harms.finish()!['objective.badRequests'];
   expect(bursts).toMatchObject([
     { service: 'db', cause: 'slow response', count: 2 },
-    { service: 'db', cause: 'failed requests', count: 1, startSeconds: 21.01 },
+    { service: 'db', cause: 'failed requests', count: 1, startSeconds: 21.004 },
   ]);
   expect(of?.reduce((a, b) => a + b)).toBe(7);
 });
