@@ -112,9 +112,11 @@ function drawSmall(draw: Draw): Subject {
     duration: `${DURATION_SECONDS}s`,
     seed: draw.integer(1, 1_000_000),
     topology,
-    services,
+    // It has no faults.
+    services: { ...services, site: { kind: 'external', latency: '1ms' } },
     clients: {
       users: { target: front, ...drawLoad(draw, course), timeout, retry, ...system.users },
+      others: draw.maybe(0.3, () => ({ target: 'site', arrivals: { poisson: '5/s' } })),
       probes: draw.maybe(0.5, () => ({ kind: 'probe', target: front, every: '1s' })),
     },
     objective: draw.maybe(0.3, () => `${draw.pick([80, 99.9])}% within 300ms`),

@@ -31,6 +31,7 @@ export function scenarioWith(source: ScenarioSource, settings: Readonly<Record<s
 
 /** A simulated request of a client that is no probe. Times are in seconds. */
 export interface UserRequest {
+  readonly client: string;
   readonly madeAt: number;
   readonly endedAt: number;
   readonly isAnswered: boolean;
@@ -41,7 +42,7 @@ function recordRequests(scenario: Scenario, trace: Trace, requests: UserRequest[
   trace.subscribe('operation', (operation) => {
     const { type, client, invokedAt, time } = operation;
     if (type !== 'invoke' && users.has(client))
-      requests.push({ madeAt: invokedAt / 1e6, endedAt: time / 1e6, isAnswered: isAnsweredOutcome(operation) });
+      requests.push({ client, madeAt: invokedAt / 1e6, endedAt: time / 1e6, isAnswered: isAnsweredOutcome(operation) });
   });
 }
 

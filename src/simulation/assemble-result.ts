@@ -5,6 +5,7 @@ import { storedFamilies } from '../engine/measure/metric-families.ts';
 import { summarizeRepairs } from '../engine/measure/repair/repair-metrics.ts';
 import type { Result, RunResult, ScenarioText, Summary } from '../engine/measure/result.ts';
 import { summarize } from '../engine/measure/summarize.ts';
+import { countedByDefault } from '../scenario/format/objective.ts';
 import { learningWarnings } from '../scenario/memory/learning-warnings.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { assumptionsOf } from './assumptions.ts';
@@ -84,6 +85,14 @@ export function assembleEstimate(estimation: Estimation, precision: number, cont
   return { ...assemble(scenario, [], { summary, expectations }, { ...context, warnings }), violations };
 }
 
+function objectiveScopeOf({ objective, clients }: Scenario): Pick<Result['scenario'], 'objectiveScope'> {
+  if (objective === undefined) return {};
+  const { endpoints } = objective;
+  const isOfAll = objective.clients.toSorted().join() === countedByDefault(clients).toSorted().join();
+  if (isOfAll && endpoints === undefined) return {};
+  return { objectiveScope: { ...(!isOfAll && { clients: objective.clients }), ...(endpoints && { endpoints }) } };
+}
+
 function assemble(
   scenario: Scenario,
   finished: readonly FinishedRun[],
@@ -119,6 +128,7 @@ function assemble(
       warmupSeconds: scenario.warmup / 1e6,
       runs: scenario.runs,
       ...(isOneOff(scenario) ? { scripted: true } : {}),
+      ...objectiveScopeOf(scenario),
       ...(probes.length === 0 ? {} : { probes }),
     },
     interrupted: context.interrupted,

@@ -1,4 +1,5 @@
 /** Failed requests fit into their incidents, and a printed peak is the measured maximum. All results here are of one run. */
+import { groupBy } from '../../../src/core/group-by.ts';
 import { metricsOf } from '../../../src/engine/measure/metrics.ts';
 import type { Result, SecondsSpan } from '../../../src/engine/measure/result.ts';
 import { type Finding, unless } from '../../combinations/properties/finding.ts';
@@ -11,7 +12,10 @@ const RESOLUTION = 1;
 
 const lengthOf = ({ startSeconds, endSeconds }: SecondsSpan): number => endSeconds - startSeconds;
 
-/** The longest time from the start of a failed request to the start of another in which no request succeeded. */
+const successesOf = (requests: readonly UserRequest[]): number[] =>
+  requests.flatMap(({ isAnswered, endedAt }) => (isAnswered ? endedAt : []));
+
+/** The longest time from the start of a failed request to the start of another in which no request of their client succeeded. */
 function longestOutage(failed: readonly UserRequest[], successes: readonly number[]): SecondsSpan {
   let longest = { startSeconds: 0, endSeconds: 0 };
   let current = longest;
@@ -33,8 +37,16 @@ export function failuresFitIncidents(result: Result, requests: readonly UserRequ
   const failed = requests
     .filter(({ isAnswered, madeAt }) => !isAnswered && madeAt >= 0 && madeAt < durationSeconds)
     .sort((a, b) => a.madeAt - b.madeAt);
-  const successes = requests.flatMap(({ isAnswered, endedAt }) => (isAnswered ? endedAt : []));
-  const outage = longestOutage(failed, successes);
+  // The incident of a rare client beside others ends with its last failure.
+  const isOfSeveral = requests.some(({ client }) => client !== requests[0].client);
+  const ends = [
+    ...successesOf(requests),
+    ...(isOfSeveral ? failed.map(({ endedAt }) => endedAt) : []),
+    durationSeconds,
+  ];
+  const [outage] = [...groupBy(failed, ({ client }) => client)]
+    .map(([client, own]) => longestOutage(own, successesOf(requests.filter((request) => request.client === client))))
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
   const describe = (): string => `the incident ${JSON.stringify(incident)}, the outage ${JSON.stringify(outage)}`;
   const isNear = (a: number, b: number): boolean => Math.abs(a - b) <= RESOLUTION;
   const row = rowsOf(result).find(({ label }) => label === 'Longest incident');
@@ -47,7 +59,7 @@ export function failuresFitIncidents(result: Result, requests: readonly UserRequ
       describe,
     ),
     ...unless(
-      [...successes, durationSeconds].some((time) => isNear(time, incident.endSeconds)),
+      ends.some((time) => isNear(time, incident.endSeconds)),
       'only a success ends an incident',
       describe,
     ),

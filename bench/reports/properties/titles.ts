@@ -67,7 +67,8 @@ export function rowsAgreeWithTitles(result: Result, comparison: Comparison): Fin
   const values = titledValues(comparison);
   const isCorrected = Object.values(result.summary.availability).some((estimate) => estimate?.corrected);
   return [...(isCorrected ? [] : rowOfAnswer(result)), ...rowsOf(result)].flatMap(({ label, value }) => {
-    const same = values.find(({ title }) => title === label || title === label.replace(/ \(.*\)$/, ''));
+    const [, bare, service] = /^(.*) \((.*)\)$/.exec(label) ?? [];
+    const same = values.find(({ name, title }) => title === label || (title === bare && name.includes(`.${service}.`)));
     if (same === undefined || (isCorrected && value.startsWith('about'))) return [];
     const isRare = value.startsWith('< 1');
     return unless(

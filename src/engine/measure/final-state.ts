@@ -11,6 +11,7 @@ import {
   PAUSE,
   REQUESTS_PER_SHARE,
   type RequestIncident,
+  unitedIncidents,
   WORSE,
 } from './incidents/request-incidents.ts';
 import { LATENCY_WINDOWS } from './latency.ts';
@@ -139,22 +140,34 @@ class Outcomes {
   }
 }
 
-/** What is known of the failures of either the probes or the other clients. */
-interface Course {
+/** What is known of the failures of some clients. */
+interface Course<Incident extends Period = Period> {
   readonly outcomes: Outcomes;
   readonly failures: readonly Failures[];
-  readonly incidents: readonly RequestIncident[];
+  readonly incidents: readonly Incident[];
   /** The steady share of failures. */
   readonly usual: number;
 }
 
-/** Undefined if many of the additional failures do not stand out from the steady ones. Without a disturbance, most failures must stand out, since a steady loss has bursts too. */
-function longestIncidentOf({ outcomes, incidents, usual }: Course, isDisturbed: boolean): SecondsSpan | undefined {
+function courseOf(log: OutcomeLog, answers: readonly WindowLatency[], firstStart: Micros): Course<RequestIncident> {
+  const outcomes = new Outcomes(log, answers);
+  const usual = outcomes.usualLoss(firstStart);
+  const rate = sum(outcomes.made) / (log.windows.end - log.windows.start);
+  return { outcomes, failures: log.failures(), usual, incidents: incidentsOf(log, { rate, usual }) };
+}
+
+/** None if many of the additional failures do not stand out from the steady ones. Without a disturbance, most failures must stand out, since a steady loss has bursts too. */
+function clearIncidents(
+  { outcomes, incidents, usual }: Course<RequestIncident>,
+  isDisturbed: boolean,
+): readonly RequestIncident[] {
   const additional = sum(outcomes.lost) - (isDisturbed ? usual * sum(outcomes.made) : 0);
-  if (incidents.length === 0 || sum(incidents.map(({ count }) => count)) < (1 - UNEXPLAINED_MAX) * additional)
-    return undefined;
-  const { start, end } = incidents.reduce((a, b) => (b.end - b.start > a.end - a.start ? b : a));
-  return { startSeconds: toSeconds(start), endSeconds: toSeconds(end) };
+  return sum(incidents.map(({ count }) => count)) < (1 - UNEXPLAINED_MAX) * additional ? [] : incidents;
+}
+
+function longestOf(incidents: readonly Period[]): SecondsSpan | undefined {
+  const [longest] = incidents.toSorted((a, b) => b.end - b.start - (a.end - a.start));
+  return longest && { startSeconds: toSeconds(longest.start), endSeconds: toSeconds(longest.end) };
 }
 
 /** The time of a disturbance that has ended, with the incidents that reach into it or follow it closely. */
@@ -225,31 +238,41 @@ function finalFailure(
   };
 }
 
-/** Call the result after the run. `probes`: the names of the clients that are probes. */
+/** Call the result after the run. `probes`, `users`: the names of the clients that are probes, and of the others. */
 export function watchFinalState(
   trace: Trace,
   period: Period,
   probes: ReadonlySet<string>,
+  users: readonly string[] = [],
 ): (answers: readonly WindowLatency[], disturbances: readonly DisturbedPeriod[]) => FinalState {
-  const { ofUsers, ofProbes } = watchOutcomes(trace, period);
+  const { ofUsers, ofProbes, byClient } = watchOutcomes(trace, period, users);
   return (answers, disturbances) => {
     trace.operations.flush();
     const all = disturbances.filter(({ start }) => start < period.end).sort((a, b) => a.start - b.start);
-    let longestIncident: SecondsSpan | undefined;
-    const states = [ofUsers, ofProbes].flatMap((log) => {
-      const failures = log.failures();
-      const own = answers.filter(({ client }) => probes.has(client) === (log === ofProbes));
-      if (own.length === 0 && failures.length === 0) return [];
-      const outcomes = new Outcomes(log, own);
-      const lastLoss = outcomes.lossIn(Math.max(0, log.windows.count - TENTH));
-      if (failures.length === 0) return { lastLoss, recoveries: [] };
-      const usual = outcomes.usualLoss(all[0]?.start ?? period.end);
-      const rate = sum(outcomes.made) / (period.end - period.start);
-      const course = { outcomes, failures, usual, incidents: incidentsOf(log, { rate, usual }) };
-      if (log === ofUsers) longestIncident = longestIncidentOf(course, all.length > 0);
-      if (all.length === 0) return { lastLoss, recoveries: [] };
+    const courseOfClients = (log: OutcomeLog, has: (client: string) => boolean): Course<RequestIncident> =>
+      courseOf(
+        log,
+        answers.filter(({ client }) => has(client)),
+        all[0]?.start ?? period.end,
+      );
+    const together = courseOfClients(ofUsers, (client) => !probes.has(client));
+    const ofEach = [...byClient].flatMap(([name, log]) =>
+      clearIncidents(
+        courseOfClients(log, (client) => client === name),
+        all.length > 0,
+      ),
+    );
+    const longestIncident = longestOf(unitedIncidents(clearIncidents(together, all.length > 0), ofEach));
+    const courses = [
+      ['requests', { ...together, incidents: unitedIncidents(together.incidents, ofEach) }],
+      ['time', courseOfClients(ofProbes, (client) => probes.has(client))],
+    ] as const;
+    const states = courses.flatMap(([measure, course]) => {
+      const { outcomes, failures, usual } = course;
+      if (sum(outcomes.made) === 0) return [];
+      const lastLoss = outcomes.lossIn(Math.max(0, outcomes.windows.count - TENTH));
+      if (failures.length === 0 || all.length === 0) return { lastLoss, recoveries: [] };
       const failure = finalFailure(outcomes, all, usual);
-      const measure = log === ofProbes ? ('time' as const) : ('requests' as const);
       return { lastLoss, recoveries: recoveryTimes(course, all), failure: failure && { measure, ...failure } };
     });
     const lastLoss = states[0]?.lastLoss;

@@ -59,7 +59,8 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const latencyTotals = clients.filter(({ hasTotal }) => hasTotal).map(({ name }) => name);
   const harms = options.overview?.kept ? new HarmLog(period) : undefined;
   const probes = new Set(clients.flatMap(({ name, probe }) => (probe === undefined ? [] : name)));
-  const finalStateOf = options.planned && watchFinalState(trace, period, probes);
+  const others = clients.flatMap(({ name }) => (probes.has(name) ? [] : name));
+  const finalStateOf = options.planned && watchFinalState(trace, period, probes, others);
   const objective = options.objective && watchObjective(trace, options.objective, period, harms, options.steady);
   const mechanisms = watchMechanisms(trace, period);
   const served = watchLoad(trace, period, options.steady);

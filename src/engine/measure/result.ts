@@ -369,6 +369,8 @@ export interface Result {
     readonly runs: number;
     /** The downtime of a run cannot be extrapolated to a year: no fault recurs, or something happens only at a set time. */
     readonly scripted?: true;
+    /** The clients and the endpoints whose requests the objective covers, where those are not all. Absent before 0.9.0. */
+    readonly objectiveScope?: { readonly clients?: readonly string[]; readonly endpoints?: readonly string[] };
     /** The probes whose target calls other services. Absent if there are none. */
     readonly probes?: readonly ProbeCoverage[];
   };

@@ -101,7 +101,16 @@ function declaredNumber(name: string, result: Result): KeyNumber {
   };
 }
 
-function missedObjective({ service, objective }: HarmFinding, { summary }: Result): KeyNumber | undefined {
+/** The requests that the scenario's objective covers: `requests from buyers to checkout`. */
+export function objectiveRequests({ scenario }: Result): string {
+  const { clients, endpoints } = scenario.objectiveScope ?? {};
+  return ['requests', clients && `from ${clients.join(', ')}`, endpoints && `to ${endpoints.join(', ')}`]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function missedObjective({ service, objective }: HarmFinding, result: Result): KeyNumber | undefined {
+  const { summary } = result;
   if (objective === undefined) return undefined;
   const { missed, allowed, withinSeconds } = objective;
   const { slow = 1, unanswered = 1 } = summary.objective ?? {};
@@ -116,7 +125,7 @@ function missedObjective({ service, objective }: HarmFinding, { summary }: Resul
   const ofMessages = `of the messages were not done${withinSeconds ? ` within ${formatSeconds(withinSeconds)}` : ''}`;
   return {
     label: needsName ? `Missed objective (${service})` : 'Missed objective',
-    value: `${share} ${service === undefined ? `of the requests ${ways.filter(Boolean).join(' or ')}` : ofMessages}`,
+    value: `${share} ${service === undefined ? `of the ${objectiveRequests(result)} ${ways.filter(Boolean).join(' or ')}` : ofMessages}`,
     note: `${digits(100 * allowed, 6)} % allowed`,
   };
 }

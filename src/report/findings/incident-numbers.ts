@@ -97,7 +97,8 @@ function longestMiss(
   )
     .filter((span) => lengthOf(span) > BINS_MIN * width)
     .map((span) => ({ ...span, endSeconds: lastOf.get(span.endSeconds) ?? span.endSeconds }));
-  return longestOf([...denseMisses(bins, width), ...thin]);
+  // Beside steady misses, the first and the last miss of a bin say nothing.
+  return longestOf([...(steady > 0 ? [] : denseMisses(bins, width)), ...thin]);
 }
 
 /** How long the incident went on after the last source that experiments have named for it. */
@@ -142,13 +143,12 @@ export function incidentNumbers(
   const { allowed = 0, withinSeconds } = worst?.objective ?? {};
   const misses = withinSeconds && overview?.harms?.find(({ metric }) => metric === worst.measure)?.bins;
   const missed = misses && overview && longestMiss(misses, allowed, overview);
-  const ofFailures = longestIncident && worst?.service === undefined ? lengthOf(longestIncident) : 0;
-  if (missed && lengthOf(missed) >= ofFailures)
-    return [
-      { label: 'Longest incident', value: lengthText(missed, missed.endSeconds >= scenario.durationSeconds), note },
-    ];
-  const isOfWorst =
-    worst?.kind !== 'lost data' && worst?.kind !== 'violation' && worst?.service === undefined && (!misses || missed);
+  const ofMisses = missed
+    ? { label: 'Longest incident', value: lengthText(missed, missed.endSeconds >= scenario.durationSeconds), note }
+    : undefined;
+  if (missed && lengthOf(missed) >= (longestIncident ? lengthOf(longestIncident) : 0)) return [ofMisses];
+  const isOfOthers = worst?.service !== undefined || (worst?.objective && scenario.objectiveScope);
+  const isOfWorst = worst?.kind !== 'lost data' && worst?.kind !== 'violation' && !isOfOthers && (!misses || missed);
   const ofProbes = longestOf(run.incidents);
   const isPartial = ofProbes && longestIncident && lengthOf(longestIncident) > PARTIAL_OUTAGE * lengthOf(ofProbes);
   const longest = availability?.measure === 'time' && !isPartial ? ofProbes : longestIncident;
@@ -163,6 +163,8 @@ export function incidentNumbers(
   const partial = isLocal && `partial, so it counts as ${roughSeconds(ofProbes.downSeconds)} of downtime`;
   const recovery = !isOpen && overview && recoveryText(longest, causes, overview);
   return [
+    // The objective has an incident of its own, and the outage of other requests is longer.
+    isOfWorst ? undefined : ofMisses,
     {
       label: isOfWorst ? 'Longest incident' : 'Longest outage',
       value: lengthText(longest, isOpen),

@@ -3,7 +3,7 @@
 import { groupBy } from '../../core/group-by.ts';
 import { askFamilies, findMetric } from '../../engine/measure/metric-families.ts';
 import { metricsOf } from '../../engine/measure/metrics.ts';
-import type { CombinedValue, Result, Summary } from '../../engine/measure/result.ts';
+import type { CombinedValue, Result } from '../../engine/measure/result.ts';
 import { USUAL_MARGINS } from '../../simulation/compare/findings/margins.ts';
 import { formatSeconds, quantileTexts } from '../format.ts';
 import { percentileRange } from '../interval-messages.ts';
@@ -11,7 +11,15 @@ import { ninesOf } from '../pictures/quantity-scale.ts';
 import { isYearly, periodSeconds } from './availability-finding.ts';
 import { wholePercent } from './cause-messages.ts';
 import type { RunFindings } from './findings.ts';
-import { answerNumber, countPerPeriod, declaredNumbers, harmNumber, periodText, workNumber } from './harm-messages.ts';
+import {
+  answerNumber,
+  countPerPeriod,
+  declaredNumbers,
+  harmNumber,
+  objectiveRequests,
+  periodText,
+  workNumber,
+} from './harm-messages.ts';
 import { backlogNumber, incidentNumbers } from './incident-numbers.ts';
 import type { KeyNumber } from './key-number.ts';
 import { NINES_FROM, spanText } from './messages.ts';
@@ -94,7 +102,8 @@ function harmNumbers({ harms }: RunFindings, result: Result): MaybeNumber[] {
 }
 
 /** `service`: the one that has the objective, if it is not the scenario's. */
-function objectiveText(summary: Summary, service: string | undefined): string | undefined {
+function objectiveText(result: Result, service: string | undefined): string | undefined {
+  const { summary } = result;
   const { share, withinSeconds } =
     service === undefined
       ? (summary.objective ?? {})
@@ -102,22 +111,22 @@ function objectiveText(summary: Summary, service: string | undefined): string | 
           share: askFamilies(summary, service, (family, measured) => family.objectiveShare?.(measured)),
           withinSeconds: askFamilies(summary, service, (family, measured) => family.objectiveSeconds?.(measured)),
         };
-  const what = service === undefined ? 'requests succeed' : 'messages are done';
+  const what = service === undefined ? `${objectiveRequests(result)} succeed` : 'messages are done';
   const within = withinSeconds === undefined ? '' : ` within ${formatSeconds(withinSeconds)}`;
   return share === undefined ? undefined : `objective: ${digits(100 * share, 9)} % of the ${what}${within}`;
 }
 
 /** The objective that has used most of its budget, if none is missed. */
-function budgetNumber({ harms }: RunFindings, { summary }: Result): MaybeNumber {
+function budgetNumber({ harms }: RunFindings, result: Result): MaybeNumber {
   if (harms.some(({ objective }) => objective !== undefined)) return undefined;
-  const budgets = [...metricsOf(summary)].filter(([name]) => name.endsWith('.budgetUsed'));
+  const budgets = [...metricsOf(result.summary)].filter(([name]) => name.endsWith('.budgetUsed'));
   const [most] = budgets.sort((a, b) => b[1] - a[1]);
   if (most === undefined) return undefined;
   const service = findMetric(most[0])?.service;
   return {
     label: service ? `Error budget (${service})` : 'Error budget',
     value: `${roughPercent(most[1])} used`,
-    note: objectiveText(summary, service),
+    note: objectiveText(result, service),
   };
 }
 

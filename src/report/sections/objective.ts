@@ -3,6 +3,7 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { isUndecided, type ObjectiveSummary } from '../../engine/measure/objective/objective.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
+import { objectiveRequests } from '../findings/harm-messages.ts';
 import { formatAvailability, formatCount, formatSeconds, formatWhole } from '../format.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 import { formatChance } from './estimate.ts';
@@ -36,6 +37,7 @@ export const objectiveSection: ReportSection = {
     ];
     return [
       tableOf(medium, [objective], columns),
+      result.scenario.objectiveScope && note(`The objective covers only the ${objectiveRequests(result)}.`),
       // An objective that is missed on the whole is among the findings.
       note(
         objectiveSentence(objective),

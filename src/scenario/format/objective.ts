@@ -80,7 +80,7 @@ export const shortObjective: Shape<ObjectiveDraft> = {
 
 export const objectiveShape = either(shortObjective, long);
 
-const countedByDefault = (clients: readonly ClientSpec[]): string[] => {
+export const countedByDefault = (clients: readonly ClientSpec[]): string[] => {
   const users = clients.filter(({ kind }) => kind !== 'probe');
   return (users.length > 0 ? users : clients).map(({ name }) => name);
 };

@@ -131,6 +131,33 @@ faults: [{pause: app-1, at: 15s, for: 25s}]`,
   expect(brief).toMatch(/Longest incident +25 s\n/);
 });
 
+describe('with two clients', () => {
+  const text = (objective: string) => `duration: 5min
+services:
+  checkout: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: bank, timeout: 500ms}]}
+  bank: {kind: external, outages: [{at: 30s, for: 10s}]}
+  search: {kind: pool, instances: 1, serviceTime: 1ms}
+clients:
+  buyers: {target: checkout, arrivals: {constant: 10/s}, timeout: 2s, retry: none}
+  seekers: {target: search, concurrency: 2, think: 1s, timeout: 14s, retry: none}
+faults: [{pause: search-1, at: 100s, for: 60s}]
+${objective}`;
+
+  it('the successes of one do not end the outage of the other', () => {
+    expect(summaryOf(text(''), { budget: 0 }).brief).toMatch(/Longest incident +(59|60|61) s/);
+  });
+
+  it('an objective says whose requests it covers, and which service failed them', () => {
+    // 100 of the 3,000 requests of the buyers fail.
+    const { answer, findings } = summaryOf(text('objective: {share: 99%, clients: [buyers]}'));
+    expect(answer).toMatch(/^Missed objective: 3\.\d % of the requests from buyers failed/);
+    expect(findings.causes[0].failure?.service).toBe('bank');
+    expect(summaryOf(text('objective: {share: 90%, clients: [buyers]}'), { budget: 0 }).brief).toContain(
+      'objective: 90 % of the requests from buyers succeed',
+    );
+  });
+});
+
 describe('a split vote', () => {
   it('needs a second candidate', () => {
     const { findings } = summaryOf(`duration: 100s

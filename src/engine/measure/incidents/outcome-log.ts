@@ -1,8 +1,9 @@
 /** When the failed requests of a run began, and how many requests succeeded between them. `request-incidents.ts` makes incidents of that. */
 
 import { firstIndex } from '../../../core/first-index.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
-import { ANSWERED } from '../../kernel/observations/observation-columns.ts';
+import { ANSWERED, type Caller } from '../../kernel/observations/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { sum } from '../aggregate-runs.ts';
 import { LATENCY_WINDOWS } from '../latency.ts';
@@ -19,6 +20,8 @@ export interface Failures {
   start: Micros;
   end: Micros;
   count: number;
+  /** When the last of them ended. */
+  endedAt: Micros;
   /** The successes of the run until `start`, and until `end`. */
   successesBefore: number;
   successesUntil: number;
@@ -34,7 +37,7 @@ interface Successes {
   readonly before: number;
 }
 
-/** The outcomes of either the probes or the other clients. Outcomes must come in the order of their ends. */
+/** The outcomes of some clients. Outcomes must come in the order of their ends. */
 export class OutcomeLog {
   readonly windows: Windows;
   readonly tick: Micros;
@@ -71,7 +74,7 @@ export class OutcomeLog {
   addFailure(madeAt: Micros, endedAt: Micros): void {
     this.firstFailureAt = Math.min(this.firstFailureAt, endedAt);
     this.byWindow[this.windows.at(madeAt)]++;
-    this.addFailures(Math.floor(madeAt / this.tick), madeAt, madeAt, 1);
+    this.addFailures(Math.floor(madeAt / this.tick), madeAt, madeAt, 1).endedAt = endedAt;
   }
 
   /** The requests of a span that was skipped or extrapolated. */
@@ -84,7 +87,7 @@ export class OutcomeLog {
     }
     if (failed === 0) return;
     this.firstFailureAt = Math.min(this.firstFailureAt, start);
-    this.addFailures(-1 - this.byStart.size, start, end, failed);
+    this.addFailures(-1 - this.byStart.size, start, end, failed).endedAt = end;
     splitOver(this.windows, start, Math.max(end, start + 1), (window, share) => {
       this.byWindow[window] += share * failed;
     });
@@ -95,10 +98,18 @@ export class OutcomeLog {
     return [...this.byStart.values()].sort((a, b) => a.start - b.start);
   }
 
-  private addFailures(key: number, start: Micros, end: Micros, count: number): void {
+  private addFailures(key: number, start: Micros, end: Micros, count: number): Failures {
     let own = this.byStart.get(key);
     if (own === undefined) {
-      own = { start: Infinity, end: -Infinity, count: 0, successesBefore: 0, successesUntil: 0, nextSuccess: Infinity };
+      own = {
+        start: Infinity,
+        end: -Infinity,
+        count: 0,
+        endedAt: end,
+        successesBefore: 0,
+        successesUntil: 0,
+        nextSuccess: Infinity,
+      };
       this.byStart.set(key, own);
     }
     own.count += count;
@@ -106,15 +117,16 @@ export class OutcomeLog {
       own.start = start;
       own.successesBefore = this.successesAround(start).before;
     }
-    if (end <= own.end) return;
+    if (end <= own.end) return own;
     const { before, next } = this.successesAround(end);
     own.end = end;
     own.successesUntil = before;
     own.nextSuccess = next;
-    if (next < Infinity) return;
+    if (next < Infinity) return own;
     this.awaitingSuccess.add(own);
     // The next success must begin an entry, to be noticed.
     this.tickEnd = -Infinity;
+    return own;
   }
 
   /** The number of successes before a time, and when the next one came. */
@@ -128,36 +140,74 @@ export class OutcomeLog {
   }
 }
 
-/** Flush `trace.operations` before reading the logs. A request of the warm-up counts only if it succeeds. */
-export function watchOutcomes(trace: Trace, period: Period): Record<'ofUsers' | 'ofProbes', OutcomeLog> {
+/** The requests of one caller in skipped or extrapolated time. */
+interface SpanPart {
+  readonly caller: Pick<Caller, 'probe' | 'client'>;
+  readonly answered: number;
+  readonly failed: number;
+}
+
+export interface OutcomeLogs {
+  readonly ofUsers: OutcomeLog;
+  readonly ofProbes: OutcomeLog;
+  /** Those of each client among the users. Empty if there is only one. */
+  readonly byClient: ReadonlyMap<string, OutcomeLog>;
+}
+
+/** Flush `trace.operations` before reading the logs. `users`: the names of the clients that are no probes. */
+export function watchOutcomes(trace: Trace, period: Period, users: readonly string[] = []): OutcomeLogs {
   const ofUsers = new OutcomeLog(period);
   const ofProbes = new OutcomeLog(period);
-  const logOf = ({ probe }: { readonly probe: boolean }): OutcomeLog => (probe ? ofProbes : ofUsers);
-  const logs = trace.operations.bySubject(logOf);
-  const known: OutcomeLog[] = [];
+  const byClient = new Map(users.length > 1 ? users.map((name) => [name, new OutcomeLog(period)]) : []);
+  const logsOf = ({ probe, client }: Pick<Caller, 'probe' | 'client'>): OutcomeLog[] => {
+    const own = byClient.get(client);
+    return probe ? [ofProbes] : own ? [ofUsers, own] : [ofUsers];
+  };
+  const bySubject = trace.operations.bySubject(logsOf);
+  const known: OutcomeLog[][] = [];
   trace.operations.take(({ count, subjects, changes, madeAt, times }) => {
     // Most requests succeed, and cost no call here.
     for (let i = 0; i < count; i++) {
       if (changes[i] < ANSWERED || times[i] < period.start) continue;
-      known[subjects[i]] ??= logs.get(subjects[i]);
-      const log = known[subjects[i]];
-      if (changes[i] === ANSWERED) {
-        if (times[i] >= log.tickEnd) log.beginSuccesses(times[i]);
-        log.latest.last = times[i];
-        log.successes++;
-      } else if (isMeasured(period, madeAt[i])) log.addFailure(madeAt[i], times[i]);
+      known[subjects[i]] ??= bySubject.get(subjects[i]);
+      const logs = known[subjects[i]];
+      for (let at = 0; at < logs.length; at++) {
+        const log = logs[at];
+        if (changes[i] === ANSWERED) {
+          if (times[i] >= log.tickEnd) log.beginSuccesses(times[i]);
+          log.latest.last = times[i];
+          log.successes++;
+        } else if (isMeasured(period, madeAt[i])) log.addFailure(madeAt[i], times[i]);
+      }
     }
   });
-  trace.subscribe('skip', ({ from, time, credits }) => {
-    for (const log of [ofUsers, ofProbes])
-      log.addSpan(from, time, sum(credits.map((credit) => (logOf(credit) === log ? credit.count : 0))), 0);
-  });
-  trace.subscribe('extrapolation', ({ from, time, requests }) => {
-    for (const log of [ofUsers, ofProbes]) {
-      const own = requests.filter(({ caller }) => logOf(caller) === log);
-      const failed = own.flatMap(({ failures }) => failures.map(({ count }) => count));
-      log.addSpan(from, time, sum(own.map(({ answered }) => answered)), sum(failed));
-    }
-  });
-  return { ofUsers, ofProbes };
+  const addSpans = (from: Micros, to: Micros, parts: readonly SpanPart[]): void => {
+    const totals = new Map<OutcomeLog, { answered: number; failed: number }>();
+    for (const { caller, answered, failed } of parts)
+      for (const log of logsOf(caller)) {
+        const total = getOrCreate(totals, log, () => ({ answered: 0, failed: 0 }));
+        total.answered += answered;
+        total.failed += failed;
+      }
+    for (const [log, { answered, failed }] of totals) log.addSpan(from, to, answered, failed);
+  };
+  trace.subscribe('skip', ({ from, time, credits }) =>
+    addSpans(
+      from,
+      time,
+      credits.map((caller) => ({ caller, answered: caller.count, failed: 0 })),
+    ),
+  );
+  trace.subscribe('extrapolation', ({ from, time, requests }) =>
+    addSpans(
+      from,
+      time,
+      requests.map(({ caller, answered, failures }) => ({
+        caller,
+        answered,
+        failed: sum(failures.map(({ count }) => count)),
+      })),
+    ),
+  );
+  return { ofUsers, ofProbes, byClient };
 }

@@ -13,6 +13,8 @@ import type { Failures, OutcomeLog } from './outcome-log.ts';
 export interface RequestIncident extends Period {
   /** Its failed requests. */
   readonly count: number;
+  /** When the last of them ended. */
+  readonly failedUntil: Micros;
 }
 
 export interface SteadyTraffic {
@@ -42,7 +44,8 @@ export const standsOut = (count: number, steady: number): boolean => count > WOR
 function joined(parts: readonly Failures[]): Failures {
   const last = parts.reduce((a, b) => (b.end >= a.end ? b : a));
   const { start, successesBefore } = parts[0];
-  return { ...last, start, successesBefore, count: sum(parts.map(({ count }) => count)) };
+  const endedAt = parts.reduce((latest, part) => Math.max(latest, part.endedAt), 0);
+  return { ...last, start, successesBefore, endedAt, count: sum(parts.map(({ count }) => count)) };
 }
 
 const successesBetween = (a: Failures, b: Failures): number => b.successesBefore - a.successesUntil;
@@ -101,5 +104,22 @@ export function incidentsOf(log: OutcomeLog, { rate, usual }: SteadyTraffic): Re
   return cutWhere(blocks, isOver)
     .flatMap((parts) => (usual > 0 ? [parts] : cutAtRecoveries(parts)))
     .map(joined)
-    .map((all) => ({ start: all.start, end: endOf(all, log), count: all.count }));
+    .map((all) => ({ start: all.start, end: endOf(all, log), count: all.count, failedUntil: all.endedAt }));
+}
+
+/**
+ * The periods in which the clients together or any one of them had an incident, in the order of time. The successes of one client do
+ * not end the outage of another. But a rare client's incident does not last until its next request, if no failed one is in flight.
+ */
+export function unitedIncidents(ofAll: readonly RequestIncident[], ofEach: readonly RequestIncident[]): Period[] {
+  const spans = [
+    ...ofAll,
+    ...ofEach.map(({ start, end, failedUntil }) => ({ start, end: Math.min(end, failedUntil) })),
+  ];
+  const united: Period[] = [];
+  for (const { start, end } of spans.sort((a, b) => a.start - b.start)) {
+    const last = start <= (united.at(-1)?.end ?? -Infinity) ? united.pop() : undefined;
+    united.push({ start: last?.start ?? start, end: Math.max(end, last?.end ?? end) });
+  }
+  return united;
 }

@@ -57,17 +57,17 @@ export function noteMisses(
   const origins = trace.operations.bySubject((caller) => ({
     counts: covers(objective, nameOf(caller)),
     slow: slowAt(caller.service),
-    failed: failedAt(caller.service),
+    service: caller.service,
   }));
-  trace.operations.take(({ count, subjects, changes, times, madeAt }) => {
+  trace.operations.take(({ count, subjects, changes, times, madeAt, failures }) => {
     for (let i = 0; i < count; i++) {
       if (changes[i] === INVOKED || !isMeasured(period, madeAt[i])) continue;
-      const { counts, slow, failed } = origins.get(subjects[i]);
+      const { counts, slow, service } = origins.get(subjects[i]);
       if (!counts) continue;
       // A request that hangs has missed the objective at its deadline, long before it ends.
       const decidedAt = Math.min(times[i], madeAt[i] + within);
       series.judge(decidedAt);
-      if (changes[i] !== ANSWERED) series.add(decidedAt, 1, failed);
+      if (changes[i] !== ANSWERED) series.add(decidedAt, 1, failedAt(failures[i]?.service ?? service));
       else if (times[i] > decidedAt) {
         series.add(decidedAt, 1, slow);
         simulatedSlow++;
@@ -88,7 +88,8 @@ export function noteMisses(
       if (!covers(objective, name)) continue;
       const failed = sum(failures.map(({ count }) => count));
       series.judgeOver(from, time, answered + failed);
-      series.addOver(from, time, failed, failedAt(caller.service));
+      for (const { count, failure } of failures)
+        series.addOver(from, time, count, failedAt(failure?.service ?? caller.service));
       if (within === Infinity) continue;
       const shares = latencies.map(
         ({ histogram, weight }) => weight * slowShare(name, histogram.toData(), latencyLimit),
