@@ -12,7 +12,8 @@ import { breadth } from '../full.ts';
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
-it.each(numbers(breadth({ ci: 8, full: 40 })))('the report of scenario %d agrees with itself', (number) => {
+// In scenario 183, a cause had more losses than the time that was printed for it.
+it.each([...numbers(breadth({ ci: 8, full: 40 })), 183])('the report of scenario %d agrees with itself', (number) => {
   const subject = subjectOfReport(number);
   expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
 });

@@ -9,6 +9,17 @@ import type { LossPart } from './loss-part.ts';
 const SLOTS_PER_BLOCK = 5;
 /** A cause acts in a block if it has this part of its typical share there. */
 const PART_OF_TYPICAL = 0.5;
+const ROUNDING = 1e-9;
+
+/** The largest share such that the blocks with at least that much have lost `amount`. A cause cannot have lost more than its time has. */
+function shareThatHolds(amount: number, blocks: readonly { readonly loss: number; readonly share: number }[]): number {
+  let missing = amount;
+  for (const { loss, share } of blocks.toSorted((a, b) => b.share - a.share)) {
+    missing -= loss;
+    if (missing <= ROUNDING * amount) return share;
+  }
+  return 0;
+}
 
 /** `parts`: all of the period. The result is the whole period if the experiments show nothing narrower. */
 export function narrowPeriod(
@@ -43,7 +54,8 @@ export function narrowPeriod(
   // Each block weighs as much as the cause loses in it.
   const typical =
     sum(blocks.map(({ loss, share }) => loss * share * share)) / sum(blocks.map(({ loss, share }) => loss * share));
-  const own = blocks.filter(({ share }) => share >= PART_OF_TYPICAL * typical);
+  const least = Math.min(PART_OF_TYPICAL * typical, shareThatHolds(part.amount, blocks));
+  const own = blocks.filter(({ share }) => share >= least);
   const loss = sum(own.map((block) => block.loss));
   return loss > 0 ? { ...period, slots: own.flatMap(({ slots }) => slots), loss } : period;
 }
