@@ -3,7 +3,7 @@
 import { toSeconds, YEAR } from '../core/time.ts';
 import type { ExpectationOutcome, Result } from '../engine/measure/result.ts';
 import { isYearly } from './findings/availability-finding.ts';
-import { atLeast, formatAvailability, formatCount, formatMeasuredTime, formatSeconds } from './format.ts';
+import { atLeast, formatAvailability, formatCount, formatMeasuredTime, formatRate, formatSeconds } from './format.ts';
 import { besideLimit } from './near-limits.ts';
 
 /** How the values of one unit are written: usually, and close to their limit. */
@@ -30,16 +30,17 @@ const NUMBER: Notation = {
     Number.isInteger(value) || value >= 1000 ? formatCount(value) : String(Number(value.toPrecision(6))),
   near: (value, limit) => besideLimit(value, limit, 1, 6),
 };
+const MEAN_COUNT: Notation = { usual: formatRate, near: (count, limit) => besideLimit(count, limit, 1, 1) };
 
 /**
  * The value of an expectation in the unit that its own right-hand side is written in: `99.9987 %`, `2.31 s`, `0`. It gets more digits
  * if it would read like its limit. `expression` as written (`failover.p99 < 4s`), `value` in result units; null when there was nothing to measure.
  */
-export function formatMetric(expression: string, value: number | null, limit?: number): string {
+export function formatMetric(expression: string, value: number | null, limit?: number, isPerRun = false): string {
   if (value === null || !Number.isFinite(value)) return 'not measured';
   const bound = /[<>=!]=?\s*(.+)$/.exec(expression)?.[1] ?? '';
   const isTime = /\d\s*(us|µs|ms|s|m|min|h|d|w|y)\s*$/.test(bound);
-  const { usual, near } = bound.trim().endsWith('%') ? SHARE : isTime ? TIME : NUMBER;
+  const { usual, near } = bound.trim().endsWith('%') ? SHARE : isTime ? TIME : isPerRun ? MEAN_COUNT : NUMBER;
   if (limit === undefined) return usual(value);
   if (value === limit && /^[\d.]+ *[a-zµ%]+$/.test(bound)) return bound.replace(/ *([a-zµ%])/, ' $1');
   const isNear = isTime ? Math.abs(value - limit) <= TIME_ROUNDING * limit : usual(value) === usual(limit);
@@ -57,7 +58,7 @@ function periodOfRun(result: Result): string {
 export function formatOutcome(outcome: ExpectationOutcome, result: Result): string {
   const { expression, value, limit, isPerRun, totalOfRuns } = outcome;
   const period = isPerRun ? periodOfRun(result) : totalOfRuns ? ` (total of ${formatCount(totalOfRuns)} runs)` : '';
-  const measured = qualified(formatMetric(expression, value, limit) + period, outcome, result);
+  const measured = qualified(formatMetric(expression, value, limit, isPerRun) + period, outcome, result);
   return outcome.withinInterval ? `${measured}, limit within the 95 % interval` : measured;
 }
 

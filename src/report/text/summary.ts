@@ -124,7 +124,7 @@ function expectationSection(result: Result, paint: Paint, isBrief: boolean): Sec
   const lines = align(
     shown.map((expectation) => [
       plain(expectation.expression, 48),
-      isBrief && expectation.pass && expectation.value === 0 && !expectation.withinInterval
+      isBrief && expectation.pass && expectation.value === 0 && !expectation.limit && !expectation.withinInterval
         ? ''
         : formatOutcome(expectation, result),
     ]),

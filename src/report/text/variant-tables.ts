@@ -144,6 +144,9 @@ export function variantTables(
     notes: [
       left > 0 ? `${left} more rows are in the report.` : '',
       ...constants,
+      isBrief && comparison.isStaged && data.variants.some(({ goal }) => goal === 'undecided')
+        ? 'Seeds were added in stages, so a verdict needs a 99 % interval on one side of the limit.'
+        : '',
       data.requirements && !isAllRuledOut ? `Required: ${data.requirements}.` : '',
       isBrief && shows(/\./, (heading) => unitOf(heading) === 'count') ? 'Counts are means per run.' : '',
       isBrief ? ofBounds : picture.caption,

@@ -59,3 +59,16 @@ faults: [{name: fan, slow-cpu: db-1, factor: 1.1, at: 10min, for: 1min}]`,
   expect(shareOf('unexplained')).toBeCloseTo(0.5, 1);
   expect(shareOf('during fan')).toBeLessThan(0.1);
 });
+
+it('a large loss is not charged with the small one of another service at the same time', () => {
+  const { findings } = causesOf(`duration: 5min
+services:
+  shop: {kind: pool, instances: 1, serviceTime: 1ms, startUp: {readiness: 0s}}
+  admin: {kind: pool, instances: 1, serviceTime: 1ms}
+clients:
+  buyers: {target: shop, arrivals: {constant: 40/s}, timeout: 1s, retry: none}
+  office: {target: admin, arrivals: {constant: 1/s}, timeout: 1s, retry: none}
+faults: [{name: oom, kill: shop-1, at: 60s, for: 40s}, {name: freeze, pause: admin-1, at: 70s, for: 60s}]`);
+  // One request a second fails for 60 s, but the last is answered in time.
+  expect(findings.causes.find(({ name }) => name === 'freeze')?.amount).toBeCloseTo(59, -0.7);
+});

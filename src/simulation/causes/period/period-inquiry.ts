@@ -1,9 +1,14 @@
 /** The questions that can be asked about one period. An answer is undefined while an experiment is missing, which is then wanted. */
 
 import { SECOND } from '../../../core/time.ts';
-import { type CauseEvidence, type Contrast, difference, type MeasuredEffect, URGENCY } from '../evidence.ts';
+import { type CauseEvidence, type Contrast, difference, type MeasuredEffect, stands, URGENCY } from '../evidence.ts';
 import { type LossPeriod, lossesIn, reaches } from '../loss-periods.ts';
+import { amountOf } from '../loss-record.ts';
+import { sourcesMeantBy } from '../loss-sources.ts';
 import { ascending, except } from './loss-part.ts';
+
+/** The attributed losses have the times of their bursts only, so their part in a period is known to about this share. */
+const AGREEMENT = 0.25;
 
 /** `earlier`: the sources that began before the period's last loss, the likeliest cause first. `acting`: those within reach of a loss. */
 export function candidatesOf(period: LossPeriod, { sources }: CauseEvidence): Record<'earlier' | 'acting', number[]> {
@@ -36,12 +41,28 @@ export class PeriodInquiry {
       earlier.map((source) => {
         const isSuspected = period.suspects.includes(source);
         const urgency = isSuspected ? URGENCY.suspect : URGENCY.other;
-        return [
-          source,
-          evidence.effect(period, difference([], [source]), { urgency, isSuspected, mayOnlyReseed: !isSuspected }),
-        ];
+        const effect = evidence.effect(period, difference([], [source]), {
+          urgency,
+          isSuspected,
+          mayOnlyReseed: !isSuspected,
+        });
+        const isOwn = effect !== undefined && !stands(effect) && isSuspected && this.isAsAttributed(source, effect);
+        return [source, isOwn ? { ...effect, verdict: 'confirmed' } : effect];
       }),
     );
+  }
+
+  /**
+   * Whether leaving a source out removes just the losses that are attributed to it, at services of its own. Two methods then agree, so
+   * the effect is real even beside a much larger loss of another service, which would otherwise be charged with it.
+   */
+  private isAsAttributed(source: number, { amount }: MeasuredEffect): boolean {
+    const losses = lossesIn(this.period, this.period.run);
+    const own = losses.filter((loss) => sourcesMeantBy(this.evidence.sources, loss).includes(source));
+    const services = new Set(own.map(({ service }) => service));
+    const attributed = amountOf(own);
+    const isApart = amountOf(losses.filter(({ service }) => services.has(service))) === attributed;
+    return attributed > 0 && isApart && Math.abs(amount - attributed) <= AGREEMENT * attributed;
   }
 
   /** How much less is lost without this one source. */
