@@ -65,7 +65,8 @@ it.each([
   ['', [], 20],
   ['runs: 5', [], 5],
   ['', ['--runs', '3'], 3],
-  ['expect: [incidents <= 2]', [], 5],
+  ['expect: [incidents <= 2]', [], 20],
+  ['expect: [latency.users.call.max < 1min]', [], 5],
 ])('adds seeds to a tie only if nothing fixes their number: %s %j', (line, flags, count) => {
   const varied = ['--set', 'services.web.instances=9', '--vary', 'services.web.balancer=round-robin,least-connections'];
   expect(resultOf(POOL + line, ...varied, ...flags).seeds).toHaveLength(count);

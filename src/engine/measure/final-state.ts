@@ -149,11 +149,16 @@ interface Course<Incident extends Period = Period> {
   readonly usual: number;
 }
 
-function courseOf(log: OutcomeLog, answers: readonly WindowLatency[], firstStart: Micros): Course<RequestIncident> {
+function courseOf(
+  log: OutcomeLog,
+  answers: readonly WindowLatency[],
+  firstStart: Micros,
+  isPart = false,
+): Course<RequestIncident> {
   const outcomes = new Outcomes(log, answers);
   const usual = outcomes.usualLoss(firstStart);
   const rate = sum(outcomes.made) / (log.windows.end - log.windows.start);
-  return { outcomes, failures: log.failures(), usual, incidents: incidentsOf(log, { rate, usual }) };
+  return { outcomes, failures: log.failures(), usual, incidents: incidentsOf(log, { rate, usual, isPart }) };
 }
 
 /** None if many of the additional failures do not stand out from the steady ones. Without a disturbance, most failures must stand out, since a steady loss has bursts too. */
@@ -249,23 +254,38 @@ export function watchFinalState(
   return (answers, disturbances) => {
     trace.operations.flush();
     const all = disturbances.filter(({ start }) => start < period.end).sort((a, b) => a.start - b.start);
-    const courseOfClients = (log: OutcomeLog, has: (client: string) => boolean): Course<RequestIncident> =>
-      courseOf(
-        log,
-        answers.filter(({ client }) => has(client)),
-        all[0]?.start ?? period.end,
-      );
-    const together = courseOfClients(ofUsers, (client) => !probes.has(client));
-    const ofEach = [...byClient].flatMap(([name, log]) =>
-      clearIncidents(
-        courseOfClients(log, (client) => client === name),
-        all.length > 0,
-      ),
+    const firstStart = all[0]?.start ?? period.end;
+    const answersOf = (has: (client: string) => boolean): WindowLatency[] =>
+      answers.filter(({ client }) => has(client));
+    const together = courseOf(
+      ofUsers,
+      answersOf((client) => !probes.has(client)),
+      firstStart,
     );
+    const ofEach = [...byClient]
+      .filter(([, log]) => log.firstFailureAt < Infinity)
+      .flatMap(([name, log]) =>
+        clearIncidents(
+          courseOf(
+            log,
+            answersOf((client) => client === name),
+            firstStart,
+            true,
+          ),
+          all.length > 0,
+        ),
+      );
     const longestIncident = longestOf(unitedIncidents(clearIncidents(together, all.length > 0), ofEach));
     const courses = [
       ['requests', { ...together, incidents: unitedIncidents(together.incidents, ofEach) }],
-      ['time', courseOfClients(ofProbes, (client) => probes.has(client))],
+      [
+        'time',
+        courseOf(
+          ofProbes,
+          answersOf((client) => probes.has(client)),
+          firstStart,
+        ),
+      ],
     ] as const;
     const states = courses.flatMap(([measure, course]) => {
       const { outcomes, failures, usual } = course;

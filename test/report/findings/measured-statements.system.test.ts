@@ -147,6 +147,18 @@ ${objective}`;
     expect(summaryOf(text(''), { budget: 0 }).brief).toMatch(/Longest incident +(59|60|61) s/);
   });
 
+  it('a rare one does not join two outages between which it had a success', () => {
+    const { brief } = summaryOf(
+      `duration: 10min
+services: {bank: {kind: external, outages: [{at: 1min, for: 1min}, {at: 6min, for: 1min}]}}
+clients:
+  users: {target: bank, arrivals: {constant: 10/s}, timeout: 1s, retry: none}
+  cron: {target: bank, arrivals: {constant: 1/min}, timeout: 1s, retry: none}`,
+      { budget: 0 },
+    );
+    expect(brief).toMatch(/Longest incident +6[01] s/);
+  });
+
   it('an objective says whose requests it covers, and which service failed them', () => {
     // 100 of the 3,000 requests of the buyers fail.
     const { answer, findings } = summaryOf(text('objective: {share: 99%, clients: [buyers]}'));

@@ -22,6 +22,8 @@ export interface SteadyTraffic {
   readonly rate: number;
   /** The steady share of failures. */
   readonly usual: number;
+  /** It is one client among several. The incidents of all together cover thin failures, so any success ends a long pause. */
+  readonly isPart?: boolean;
 }
 
 /** A system that fails less than this many times as much as at its start has a steady loss. */
@@ -89,7 +91,7 @@ function endOf(all: Failures, { windows, successes }: OutcomeLog): Micros {
 }
 
 /** In the order of time. Failures that do not stand out from the steady loss are in none. */
-export function incidentsOf(log: OutcomeLog, { rate, usual }: SteadyTraffic): RequestIncident[] {
+export function incidentsOf(log: OutcomeLog, { rate, usual, isPart }: SteadyTraffic): RequestIncident[] {
   // Beside a steady loss, only a block of many requests shows a higher one.
   const length = Math.max(log.tick, usual > 0 ? REQUESTS_PER_SHARE / rate : 0);
   const isUnusual = ({ start, end, count }: Failures): boolean =>
@@ -97,7 +99,7 @@ export function incidentsOf(log: OutcomeLog, { rate, usual }: SteadyTraffic): Re
   const blocks = [...groupBy(log.failures(), ({ start }) => Math.floor(start / length)).values()]
     .map(joined)
     .filter(isUnusual);
-  const inARow = Math.max(GOOD_IN_A_ROW.least, Math.min(GOOD_IN_A_ROW.most, GOOD_IN_A_ROW.chance / usual));
+  const inARow = isPart ? 1 : Math.max(GOOD_IN_A_ROW.least, Math.min(GOOD_IN_A_ROW.most, GOOD_IN_A_ROW.chance / usual));
   const longPause = usual > 0 ? Math.max(PAUSE.least, 2 * length) : PAUSE.most;
   const isOver = (at: number): boolean =>
     blocks[at].start - blocks[at - 1].end > longPause && successesBetween(blocks[at - 1], blocks[at]) >= inARow;

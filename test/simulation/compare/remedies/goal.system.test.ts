@@ -96,10 +96,14 @@ describe('the verdict of a trial', () => {
   it.each([
     [1, 2, 'undecided'],
     [1, 10, 'met'],
-    [2, 2, 'missed'],
-  ])("counts a total over the file's three seeds: %i in each of %i is %s", (incidents, seeds, verdict) => {
-    expect(verdictOf('incidents <= 3', { runs: runsOf(Array(seeds).fill({ incidents })) })).toBe(verdict);
-  });
+    [2, 10, 'met'],
+    [4, 2, 'missed'],
+  ])(
+    'limits an amount per run, and needs three seeds to meet it: %i in each of %i is %s',
+    (incidents, seeds, verdict) => {
+      expect(verdictOf('incidents <= 3', { runs: runsOf(Array(seeds).fill({ incidents })) })).toBe(verdict);
+    },
+  );
 
   it.each([
     [null, 'undecided'],
