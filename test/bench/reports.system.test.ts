@@ -12,16 +12,23 @@ import { breadth } from '../full.ts';
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
-// In scenario 183, a cause had more losses than the time that was printed for it.
-it.each([...numbers(breadth({ ci: 8, full: 40 })), 183])('the report of scenario %d agrees with itself', (number) => {
-  const subject = subjectOfReport(number);
-  expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
-});
+// In scenarios 24 and 54, a time without a success was in no incident. In 183, a cause had more losses than the time that was printed for it.
+it.each([...numbers(breadth({ ci: 8, full: 40 })), 24, 54, 183])(
+  'the report of scenario %d agrees with itself',
+  (number) => {
+    const subject = subjectOfReport(number);
+    expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
+  },
+);
 
-it.each(numbers(breadth({ ci: 4, full: 20 })))('the summary of scenario %d does not depend on the method', (number) => {
-  const subject = smallSubject(number);
-  expect(sameByAnyMethod(subject), subject.source.text).toEqual([]);
-});
+// In scenario 152, the wider bins of a longer run joined two incidents.
+it.each([...numbers(breadth({ ci: 4, full: 20 })), 152])(
+  'the summary of scenario %d does not depend on the method',
+  (number) => {
+    const subject = smallSubject(number);
+    expect(sameByAnyMethod(subject), subject.source.text).toEqual([]);
+  },
+);
 
 it('reads numbers as they are printed', () => {
   expect(['44 min a year', 'peaks at 1,260', '≥ 99.95 %', '12.3 M'].map(readNumber)).toEqual([

@@ -8,6 +8,7 @@ import { type Failures, type OutcomeLog, watchOutcomes } from './incidents/outco
 import {
   incidentsOf,
   MISSING_FAILURES,
+  outagesOf,
   PAUSE,
   REQUESTS_PER_SHARE,
   type RequestIncident,
@@ -264,17 +265,10 @@ export function watchFinalState(
     );
     const ofEach = [...byClient]
       .filter(([, log]) => log.firstFailureAt < Infinity)
-      .flatMap(([name, log]) =>
-        clearIncidents(
-          courseOf(
-            log,
-            answersOf((client) => client === name),
-            firstStart,
-            true,
-          ),
-          all.length > 0,
-        ),
-      );
+      .flatMap(([name, log]) => {
+        const own = answersOf((client) => client === name);
+        return [...clearIncidents(courseOf(log, own, firstStart, true), all.length > 0), ...outagesOf(log)];
+      });
     const longestIncident = longestOf(unitedIncidents(clearIncidents(together, all.length > 0), ofEach));
     const courses = [
       ['requests', { ...together, incidents: unitedIncidents(together.incidents, ofEach) }],

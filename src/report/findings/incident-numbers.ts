@@ -2,7 +2,7 @@
 
 import { toSeconds } from '../../core/time.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
-import { PAUSE, standsOut } from '../../engine/measure/incidents/request-incidents.ts';
+import { MISSING_FAILURES, PAUSE, standsOut } from '../../engine/measure/incidents/request-incidents.ts';
 import { type HarmBin, type SecondsSpan, SHARE_BINS } from '../../engine/measure/overview/overview-result.ts';
 import type { Overview, Result } from '../../engine/measure/result.ts';
 import { formatWhole } from '../format.ts';
@@ -28,10 +28,10 @@ const lengthText = (span: SecondsSpan, isOpen = false): string =>
   roughSeconds(lengthOf(span)) + (isOpen ? ', until the run ends' : '');
 
 /** Joins the bins that at most one bin parts. */
-function joinedBins(bins: readonly SecondsSpan[], width: number): SecondsSpan[] {
+function joinedBins(bins: readonly SecondsSpan[]): SecondsSpan[] {
   const periods: SecondsSpan[] = [];
   for (const bin of bins) {
-    const continues = bin.startSeconds - (periods.at(-1)?.endSeconds ?? -Infinity) < 1.5 * width;
+    const continues = bin.startSeconds - (periods.at(-1)?.endSeconds ?? -Infinity) < 1.5 * lengthOf(bin);
     periods.push({ ...((continues && periods.pop()) || bin), endSeconds: bin.endSeconds });
   }
   return periods;
@@ -61,18 +61,27 @@ function steadyFailures({ requests, disturbances }: Overview): SecondsSpan | und
 /** The first tenth of a run shows its steady misses, as far as it lies before the first disturbance. */
 const FIRST_PART = 0.1;
 
-/** The spans in which at least half of all events missed. Their misses are so dense that the first and the last give their length. */
-function denseMisses(bins: readonly HarmBin[], width: number): SecondsSpan[] {
-  const spans: (SecondsSpan & { readonly amount: number; readonly rate: number })[] = [];
-  for (const { startSeconds, lastSeconds, amount, of = 0 } of bins) {
-    if (lastSeconds === undefined) return [];
-    const continues = startSeconds - (spans.at(-1)?.endSeconds ?? -Infinity) <= toSeconds(PAUSE.least);
+/** Misses that follow each other without a pause. `rate`: all events a second. */
+interface MissSpan extends SecondsSpan {
+  readonly amount: number;
+  readonly rate: number;
+}
+
+/** Joins the bins between which the misses pause no longer than their spacing explains. A span reaches from its first miss to its last. */
+function missSpans(bins: readonly HarmBin[], width: number): MissSpan[] {
+  const lastOf = (bin: HarmBin): number => bin.lastSeconds ?? bin.endSeconds;
+  const spacingIn = (bin: HarmBin): number =>
+    bin.amount < 2 ? width : (lastOf(bin) - bin.startSeconds) / (bin.amount - 1);
+  const spans: MissSpan[] = [];
+  for (const [i, bin] of bins.entries()) {
+    const { startSeconds, amount, of = 0 } = bin;
+    const byChance = i === 0 ? 0 : MISSING_FAILURES * Math.max(spacingIn(bins[i - 1]), spacingIn(bin));
+    const pause = i === 0 ? Infinity : startSeconds - lastOf(bins[i - 1]);
+    const continues = pause <= Math.max(toSeconds(PAUSE.least), Math.min(byChance, 2 * width));
     const before = (continues && spans.pop()) || { startSeconds, amount: 0, rate: of / width };
-    spans.push({ ...before, endSeconds: lastSeconds, amount: before.amount + amount });
+    spans.push({ ...before, endSeconds: lastOf(bin), amount: before.amount + amount });
   }
-  return spans.filter(
-    (span) => lengthOf(span) > toSeconds(PAUSE.least) && 2 * span.amount >= span.rate * lengthOf(span),
-  );
+  return spans;
 }
 
 /** The longest period in which an objective is missed, and clearly more often than at the start. Undefined if its length is not known. */
@@ -86,19 +95,23 @@ function longestMiss(
   const early = all.filter((bin) => bin.endSeconds <= quiet);
   const steady = sum(early.map(({ amount }) => amount)) / Math.max(1, Math.floor(quiet / width));
   const bins = all.filter(({ amount, of = 1 }) => amount / of > allowed && standsOut(amount, steady));
-  const lastOf = new Map(
-    bins.map((bin) => [bin.endSeconds, bin.endSeconds < endSeconds ? bin.lastSeconds : undefined]),
-  );
   // Sparse misses can be absent from the first bins by chance, and extrapolated time has them in fractions.
   const median = all.map(({ amount }) => amount).sort((a, b) => b - a)[SHARE_BINS / 2] ?? 0;
-  const thin = joinedBins(
+  const long = missSpans(
     bins.filter(({ amount }) => amount >= 1 && standsOut(amount, median)),
     width,
-  )
-    .filter((span) => lengthOf(span) > BINS_MIN * width)
-    .map((span) => ({ ...span, endSeconds: lastOf.get(span.endSeconds) ?? span.endSeconds }));
-  // Beside steady misses, the first and the last miss of a bin say nothing.
-  return longestOf([...(steady > 0 ? [] : denseMisses(bins, width)), ...thin]);
+  ).filter((span) => lengthOf(span) > BINS_MIN * width);
+  // A few bins may hide a pause, unless most events miss or one disturbance lasts throughout. Steady misses blur their ends.
+  const isUnbroken = (span: MissSpan): boolean =>
+    2 * span.amount >= span.rate * lengthOf(span) ||
+    disturbances.some(
+      (each) => each.startSeconds <= span.startSeconds && span.endSeconds <= each.endSeconds + toSeconds(PAUSE.least),
+    );
+  const hasTimes = steady === 0 && all.every(({ lastSeconds }) => lastSeconds !== undefined);
+  const short = hasTimes
+    ? missSpans(bins, width).filter((span) => lengthOf(span) > toSeconds(PAUSE.least) && isUnbroken(span))
+    : [];
+  return longestOf([...long, ...short]);
 }
 
 /** How long the incident went on after the last source that experiments have named for it. */
@@ -144,7 +157,11 @@ export function incidentNumbers(
   const misses = withinSeconds && overview?.harms?.find(({ metric }) => metric === worst.measure)?.bins;
   const missed = misses && overview && longestMiss(misses, allowed, overview);
   const ofMisses = missed
-    ? { label: 'Longest incident', value: lengthText(missed, missed.endSeconds >= scenario.durationSeconds), note }
+    ? {
+        label: 'Longest incident',
+        value: lengthText(missed, missed.endSeconds >= scenario.durationSeconds - toSeconds(PAUSE.least)),
+        note,
+      }
     : undefined;
   if (missed && lengthOf(missed) >= (longestIncident ? lengthOf(longestIncident) : 0)) return [ofMisses];
   const isOfOthers = worst?.service !== undefined || (worst?.objective && scenario.objectiveScope);
@@ -178,7 +195,7 @@ export function backlogNumber({ overview, runs, summary }: Result): KeyNumber | 
   const backlog = overview && !summary.estimate && largestBacklog(overview);
   if (!backlog) return undefined;
   const { peak, largestMean, bins } = backlog;
-  const ofBins = longestOf(joinedBins(bins, lengthOf(bins[0]))) as SecondsSpan;
+  const ofBins = longestOf(joinedBins(bins)) as SecondsSpan;
   const span = backlog.span ?? (lengthOf(ofBins) > BINS_MIN * lengthOf(bins[0]) ? ofBins : undefined);
   const size =
     peak === undefined

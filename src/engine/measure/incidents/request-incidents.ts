@@ -3,6 +3,7 @@
  * its last. A pause between failures ends it only if enough requests succeeded in it. No rule depends on the duration of the run.
  */
 
+import { firstIndex } from '../../../core/first-index.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { ln } from '../../../core/maths/ln.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
@@ -90,13 +91,30 @@ function endOf(all: Failures, { windows, successes }: OutcomeLog): Micros {
   return mayGoOn ? windows.end : Math.min(all.nextSuccess, windows.end);
 }
 
+const incidentOf = (all: Failures, log: OutcomeLog): RequestIncident => ({
+  start: all.start,
+  end: endOf(all, log),
+  count: all.count,
+  failedUntil: all.endedAt,
+});
+
+/** Adds the `failures` on both sides that no success parts from it, even if they do not stand out. */
+function withNeighbours(all: Failures, failures: readonly Failures[]): Failures {
+  let from = firstIndex(failures, ({ start }) => start >= all.start);
+  let to = firstIndex(failures, ({ start }) => start > all.end);
+  while (from > 0 && failures[from - 1].successesBefore === all.successesBefore) from--;
+  while (to < failures.length && failures[to].successesUntil === all.successesUntil) to++;
+  return { ...joined(failures.slice(from, to)), count: all.count };
+}
+
 /** In the order of time. Failures that do not stand out from the steady loss are in none. */
 export function incidentsOf(log: OutcomeLog, { rate, usual, isPart }: SteadyTraffic): RequestIncident[] {
   // Beside a steady loss, only a block of many requests shows a higher one.
   const length = Math.max(log.tick, usual > 0 ? REQUESTS_PER_SHARE / rate : 0);
   const isUnusual = ({ start, end, count }: Failures): boolean =>
     standsOut(count, Math.max(usual, BACKGROUND_LOSS) * rate * Math.max(end - start, length));
-  const blocks = [...groupBy(log.failures(), ({ start }) => Math.floor(start / length)).values()]
+  const failures = log.failures();
+  const blocks = [...groupBy(failures, ({ start }) => Math.floor(start / length)).values()]
     .map(joined)
     .filter(isUnusual);
   const inARow = isPart ? 1 : Math.max(GOOD_IN_A_ROW.least, Math.min(GOOD_IN_A_ROW.most, GOOD_IN_A_ROW.chance / usual));
@@ -105,8 +123,17 @@ export function incidentsOf(log: OutcomeLog, { rate, usual, isPart }: SteadyTraf
     blocks[at].start - blocks[at - 1].end > longPause && successesBetween(blocks[at - 1], blocks[at]) >= inARow;
   return cutWhere(blocks, isOver)
     .flatMap((parts) => (usual > 0 ? [parts] : cutAtRecoveries(parts)))
+    .map((parts) => withNeighbours(joined(parts), failures))
+    .map((all) => incidentOf(all, log));
+}
+
+/** The long periods in which requests failed and none succeeded, whatever the steady loss. */
+export function outagesOf(log: OutcomeLog): RequestIncident[] {
+  const total = log.failures().filter(({ successesBefore, successesUntil }) => successesBefore === successesUntil);
+  return cutWhere(total, (at) => successesBetween(total[at - 1], total[at]) > 0)
     .map(joined)
-    .map((all) => ({ start: all.start, end: endOf(all, log), count: all.count, failedUntil: all.endedAt }));
+    .filter(({ start, end }) => end - start > PAUSE.most)
+    .map((all) => incidentOf(all, log));
 }
 
 /**
