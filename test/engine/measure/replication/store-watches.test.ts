@@ -277,7 +277,12 @@ describe('keys', () => {
     expect(store.finish()).toEqual({
       versionsBehind: 2,
       secondsBehind: 12 - 5,
-      ...(!isExtrapolated && { reads: 65, staleReads: (2 + 40 / 4) / 65 }),
+      // Four reads stand for 40, and one of them is stale.
+      ...(!isExtrapolated && {
+        reads: 65,
+        staleReads: (2 + 40 / 4) / 65,
+        staleSampling: { sampled: 4, weight: 10, variance: 10 * 10 },
+      }),
     });
   });
 
