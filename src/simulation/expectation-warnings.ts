@@ -14,7 +14,9 @@ export function limitsPerRun({ metric, operator, value }: Expectation, runs: num
   const { unit } = metricInfo(metric);
   const steps = unit === 'bytes' ? 1 : STEPS_PER_UNIT;
   const suffix = unit === 'bytes' ? 'B' : unit === 'seconds' ? 's' : '';
-  const [below, above] = [Math.floor, Math.ceil].map((round) => round((steps * value) / runs) / steps + suffix);
+  const stepsPerRun = (steps * value) / runs;
+  const below = Math.floor(stepsPerRun) / steps + suffix;
+  const above = Math.ceil(stepsPerRun) / steps + suffix;
   return operator === '==' && below !== above
     ? `${metric} >= ${below} and ${metric} <= ${above}`
     : `${metric} ${operator === '>=' && below !== above ? '>' : operator} ${below}`;

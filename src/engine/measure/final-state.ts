@@ -178,7 +178,10 @@ function longestOf(incidents: readonly Period[]): SecondsSpan | undefined {
 
 /** The time of a disturbance that has ended, with the incidents that reach into it or follow it closely. */
 function feltPeriod({ start, end }: Period, { incidents, usual }: Course): Period {
-  const [atStart, atEnd] = [start, end].map((time) => incidents.at(firstIndex(incidents, (each) => each.end > time)));
+  const firstEndingAfter = (time: number): Period | undefined =>
+    incidents.at(firstIndex(incidents, (each) => each.end > time));
+  const atStart = firstEndingAfter(start);
+  const atEnd = firstEndingAfter(end);
   // Beside a steady loss, an incident that begins later may be chance.
   const follows = atEnd !== undefined && atEnd.start <= end + (usual > 0 ? PAUSE.least : ONSET);
   return { start: Math.min(start, atStart?.start ?? start), end: follows ? atEnd.end : end };

@@ -100,7 +100,8 @@ export function withoutSamplingError(
   run: LossRecord,
   lost: readonly number[],
 ): readonly number[] {
-  const [ofBaseline, own] = [baseline.slotError ?? 0, run.slotError ?? 0];
+  const ofBaseline = baseline.slotError ?? 0;
+  const own = run.slotError ?? 0;
   const noise = BEYOND_SAMPLING * Math.sqrt(ofBaseline * ofBaseline + own * own);
   if (noise === 0) return lost;
   return lost.map((amount, slot) => (Math.abs(amount - baseline.lost[slot]) <= noise ? baseline.lost[slot] : amount));
