@@ -12,7 +12,7 @@ import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
 import type { EntryPoints } from '../replication/replication.ts';
 import type { PolicyRecorder } from '../request-policy.ts';
-import type { ConnectionAttempt, RetryCondition, RetrySpec } from '../retry/call-policy.ts';
+import type { ConnectionAttempt, RetryCondition, RetrySpec, SharedConnectionSpec } from '../retry/call-policy.ts';
 import type { Handshake } from '../retry/handshake.ts';
 import type { Retrier } from '../retry/retry-policy.ts';
 import type { Value } from '../state-machine/key-value-command.ts';
@@ -20,6 +20,10 @@ import type { Value } from '../state-machine/key-value-command.ts';
 export interface ClientLibrary extends AlgorithmEntry {
   /** Its messages may overtake each other, so each request can have a connection to itself. Absent: they share one, as between replicas. */
   readonly hasIndependentRequests?: boolean;
+  /** It follows no redirects, so the store's replicas must forward requests. */
+  readonly needsForwarding?: boolean;
+  /** Present if it keeps one connection to each replica, as if every caller had this `sharedConnection`. */
+  sharedConnection?(options: ParameterValues): SharedConnectionSpec;
   /**
    * Called for every incarnation of a client process. `environment.self` is the client id for session stamps and operation ids; it
    * differs in every incarnation. `options`: with defaults filled in.
@@ -73,17 +77,31 @@ export interface ClientPlan {
   readonly connect?: (replica: ProcessId) => ConnectionAttempt;
   /** Chooses the replica of each attempt, so that the library follows no hints. Only the session client gets one. */
   readonly route?: ReplicaRoute;
+  /** The caller keeps one connection to a replica, and silence does not make it turn to another. */
+  readonly sharesConnection?: boolean;
+  /** The replicas forward this caller's requests, so it may keep to any of them. */
+  readonly isForwarded?: boolean;
+  /** The caller looks for the leader itself, so the replicas redirect it even if they forward the requests of others. */
+  readonly followsRedirects?: boolean;
+  /** The name of a replica's node. */
+  readonly nameOf?: (replica: ProcessId) => string;
+  /** To be called when a connection of `StoreClient.connections` has opened, closed, or resumed after a stall. */
+  readonly connectionsChanged?: () => void;
   readonly valueBytes: number;
   /** The random stream for back-off. */
   readonly random: RandomStream;
 }
 
-/** A name or a proxy between a client and the replicas. */
+/** A name, a proxy or a balancer between a client and the replicas. */
 export interface ReplicaRoute {
   /** See `CallPolicy.connectTimeout`. */
   readonly connectTimeout: Micros | undefined;
   /** Undefined if it knows no replica to ask. */
   next(): RouteChoice | undefined;
+  /** An attempt waits while `next` knows no replica. Absent: the operation fails at once. */
+  readonly waits?: boolean;
+  /** The wait before a failed request is sent again within its attempt, after `repeats` earlier ones. Undefined: the attempt has failed. */
+  repeatAfter?(operation: StoreOperation, reason: FailureReason, repeats: number): Micros | undefined;
 }
 
 export interface RouteChoice {
@@ -147,6 +165,14 @@ export interface ClientObserver {
   attemptLost?(operation: StoreOperation, reason: FailureReason, elapsed: Micros): void;
 }
 
+/** The replicas that a client uses, and those that it would use if it could connect to them. */
+export interface ClientConnections {
+  readonly open: readonly ProcessId[];
+  readonly closed: readonly ProcessId[];
+  /** Earlier faults have decided which are open, and not the present state of the store. */
+  readonly isSticky?: boolean;
+}
+
 /** The client library on one client machine: a process that serves callers. */
 export interface StoreClient extends Process {
   readonly invoke: Invoke;
@@ -154,4 +180,9 @@ export interface StoreClient extends Process {
   pending(): number;
   /** The operations in flight, each with the time that it has waited so far. */
   waiting(): readonly StoreOperation[];
+  /**
+   * For a library that keeps to its replicas through their faults: long runs then skip no time until its connections have followed a
+   * fault. Undefined before the first operation.
+   */
+  connections?(): ClientConnections | undefined;
 }

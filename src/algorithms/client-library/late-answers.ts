@@ -30,3 +30,10 @@ export class LateAnswers {
     return wait < VARIATION * this.latency;
   }
 }
+
+/** A client can try at least this many replicas within its timeout, so that a lost leader does not use all of it. */
+const REPLICAS_WITHIN_TIMEOUT = 3;
+
+/** When a store's caller without an `attemptTimeout` asks the next replica. It then takes late answers. */
+export const defaultAttemptTimeout = (timeout: Micros, { attempts }: { readonly attempts: number }): Micros =>
+  Math.ceil(timeout / Math.min(attempts, REPLICAS_WITHIN_TIMEOUT));

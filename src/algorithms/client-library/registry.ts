@@ -4,9 +4,10 @@ import { type AlgorithmChoice, builtInsByName, defaultValues } from '../../core/
 import type { Environment, Message } from '../environment.ts';
 import { createClientIdentities } from './client-identity.ts';
 import type { ClientLibrary, ClientObserver, ClientPlan, StoreClient } from './client-library.ts';
+import { etcdClient } from './etcd-client.ts';
 import { sessionClient } from './session-client.ts';
 
-const libraries = builtInsByName<ClientLibrary>([sessionClient]);
+const libraries = builtInsByName<ClientLibrary>([sessionClient, etcdClient]);
 
 export const clientLibraries: ReadonlyMap<string, ClientLibrary> = libraries;
 

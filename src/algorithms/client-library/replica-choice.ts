@@ -19,6 +19,8 @@ const CHECK_INTERVAL: Micros = SECOND;
 export interface ReplicaChoice {
   /** A random one of the healthiest replicas, in the client's zone if possible. */
   any(): ProcessId;
+  /** Those among which `any` chooses. */
+  preferred(): readonly ProcessId[];
   /** The next of the healthiest replicas in the list. That is `replica` itself only if all others have missed more checks. */
   after(replica: ProcessId): ProcessId;
   markDown(replica: ProcessId): void;
@@ -63,6 +65,7 @@ export function createReplicaChoice(
       if (down.size > 0) checkHealth();
       return choices[Math.floor(random() * choices.length)];
     },
+    preferred: () => choices,
     after(replica) {
       const next = replicas.indexOf(replica) + 1;
       const inTurn = [...replicas.slice(next), ...replicas.slice(0, next)];

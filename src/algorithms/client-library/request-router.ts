@@ -38,6 +38,12 @@ export class RequestRouter {
     return this.beliefs.of(operation);
   }
 
+  /** The replicas to which the next operations go. */
+  inUse(): readonly ProcessId[] {
+    const believed = this.beliefs.shared.map(({ replica }) => replica);
+    return this.hasOneEntryPoint ? believed : [...new Set([...believed, ...this.choice.preferred()])];
+  }
+
   /** Records that `from` has answered an operation. */
   answered({ belief, target }: AttemptRoute, from: ProcessId): void {
     // A freely chosen replica may be completing its last requests after a shutdown notice.

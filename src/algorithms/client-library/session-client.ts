@@ -9,6 +9,8 @@
  * After a refusal or a loss the client backs off and retries, within the conditions and limits of its retry policy. After
  * `not-leader` or a loss it moves on to the next replica. `next-attempt.ts` has the rule for timeouts and late answers.
  *
+ * A caller with a shared connection stays with a silent replica until that connection breaks.
+ *
  * With a `route` in the plan, that chooses the replica of each attempt, and `not-leader` is an error like any other.
  *
  * A write carries the same session stamp in every attempt, so that it takes effect at most once. The outcome is `ok`; `fail` if the
@@ -24,6 +26,7 @@ import { awaitsLateAnswer, endOfAttempt, finalFailure, nextAttempt } from '../re
 import type { Retrier } from '../retry/retry-policy.ts';
 import type { KeyValueCommand, Value } from '../state-machine/key-value-command.ts';
 import type {
+  ClientConnections,
   ClientLibrary,
   ClientObserver,
   ClientPlan,
@@ -71,8 +74,9 @@ interface InFlight extends StoreOperation, AttemptRoute {
   /**
    * `attempting`: an answer is due. `last`: an answer is due, and no retry will follow. `waiting`: backing off.
    * `unsent`: the route has given no replica, or the attempt waits for its connection.
+   * `held`: the attempt goes on, and its route will send the request later.
    */
-  phase: 'attempting' | 'last' | 'waiting' | 'unsent';
+  phase: 'attempting' | 'last' | 'waiting' | 'unsent' | 'held';
   /** With a route: where it has sent the current attempt. */
   choice: RouteChoice | undefined;
   /** An attempt was lost, so the operation may have taken effect or may still do so. */
@@ -88,13 +92,20 @@ const SERIAL_UNIT = 1_000_000;
 const REFUSAL_TIME: Micros = 100;
 const NO_DEMAND: Demand = {};
 
+export interface RoutableClient extends StoreClient {
+  /** Sends the requests that wait for their route, as far as it has replicas now. */
+  sendHeld(): void;
+  hasCalled(): boolean;
+}
+
 /** Returns a plain record of functions, so that a plug-in can spread it and replace some. */
-function createSessionClient(
+export function createSessionClient(
   environment: Environment<Message, unknown>,
   plan: ClientPlan,
   observer: ClientObserver,
-): StoreClient {
+): RoutableClient {
   const client = new SessionClient(environment, plan, observer);
+  const keepsReplicas = plan.route === undefined && (plan.sharesConnection || plan.isForwarded);
   return {
     invoke: (f, key, user, demand = NO_DEMAND) => client.invoke(f, key, user, demand),
     pending: () => client.inFlight.size,
@@ -107,6 +118,9 @@ function createSessionClient(
     synced() {},
     storageFailed() {},
     disconnected: (peer) => client.disconnected(peer),
+    sendHeld: () => client.sendHeld(),
+    hasCalled: () => client.hasCalled(),
+    ...(keepsReplicas && { connections: () => client.connections() }),
   };
 }
 
@@ -133,6 +147,14 @@ class SessionClient {
     this.retrier = retrierOf(plan, environment);
     this.sessions = createSessionPool(environment.self);
     this.router = new RequestRouter(environment, plan);
+  }
+
+  hasCalled(): boolean {
+    return this.serial > 0;
+  }
+
+  connections(): ClientConnections | undefined {
+    return this.hasCalled() ? { open: this.router.inUse(), closed: [], isSticky: this.plan.isForwarded } : undefined;
   }
 
   // Sending
@@ -198,9 +220,51 @@ class SessionClient {
     const choice = route.next();
     operation.choice = choice;
     operation.asked = choice?.replica;
-    if (choice === undefined) this.waitUnsent(operation, this.environment.now() + REFUSAL_TIME);
+    if (choice === undefined && route.waits) {
+      operation.redirects = 0;
+      operation.since = this.environment.now();
+      this.hold(operation, Number.POSITIVE_INFINITY);
+    } else if (choice === undefined) this.waitUnsent(operation, this.environment.now() + REFUSAL_TIME);
     else if (choice.handshake === undefined) this.attemptAt(operation, choice.replica);
     else this.waitUnsent(operation, choice.handshake.dueAt);
+  }
+
+  private timeLeftOf({ attempts, since, deadline }: InFlight): Micros {
+    return Math.max(0, endOfAttempt(this.plan, attempts, since, deadline) - this.environment.now());
+  }
+
+  private hold(operation: InFlight, delay: Micros): void {
+    operation.phase = 'held';
+    this.environment.setTimer(operation.slot, Math.min(delay, this.timeLeftOf(operation)));
+  }
+
+  sendHeld(): void {
+    for (const operation of [...this.inFlight.values()]) if (operation.phase === 'held') this.release(operation);
+  }
+
+  private release(operation: InFlight): void {
+    const timeLeft = this.timeLeftOf(operation);
+    if (timeLeft === 0) {
+      this.retry(operation, 'timeout');
+      return;
+    }
+    operation.choice = this.plan.route?.next();
+    if (operation.choice === undefined) this.hold(operation, timeLeft);
+    else {
+      operation.phase = 'attempting';
+      this.transmit(operation, operation.choice.replica);
+      this.environment.setTimer(operation.slot, timeLeft);
+    }
+  }
+
+  /** Has the route send a failed request again, or else ends the attempt. */
+  private repeatOrRetry(operation: InFlight, reason: FailureReason): void {
+    const delay = this.plan.route?.repeatAfter?.(operation, reason, operation.redirects);
+    if (delay === undefined) this.retry(operation, reason);
+    else {
+      operation.redirects++;
+      this.hold(operation, delay);
+    }
   }
 
   private waitUnsent(operation: InFlight, until: Micros): void {
@@ -242,7 +306,7 @@ class SessionClient {
 
   // The end of an attempt
 
-  receive(from: ProcessId, { operation: id, attempt, answer }: StoreResponse): void {
+  receive(from: ProcessId, { operation: id, attempt, answer, mayHaveEffect }: StoreResponse): void {
     if (id === HEALTH_CHECK.operation) {
       if ('value' in answer) this.router.markUp(from);
       else this.router.avoid(from);
@@ -259,6 +323,7 @@ class SessionClient {
       this.router.answered(operation, from);
       this.handleResult(operation, answer);
     } else if (isAwaited && from === operation.target) {
+      if (mayHaveEffect) operation.lost = true;
       this.handleRefusal(operation, answer);
     }
   }
@@ -296,13 +361,13 @@ class SessionClient {
           this.transmit(operation, operation.belief.replica);
         } else {
           router.rotate(operation);
-          this.retry(operation, 'not-leader');
+          this.repeatOrRetry(operation, 'not-leader');
         }
         break;
       case 'unknown':
         operation.lost = true;
         if (!router.followHint(operation, refusal.leader)) router.rotate(operation);
-        this.retry(operation, 'leadership-lost');
+        this.repeatOrRetry(operation, 'leadership-lost');
         break;
       case 'expired':
         renewSession(this.sessions, operation.slot);
@@ -326,6 +391,7 @@ class SessionClient {
     }
     this.recordWait(operation);
     if (operation.phase === 'attempting') this.handleLoss(operation, 'timeout');
+    else if (operation.phase === 'held') this.release(operation);
     else if (operation.phase === 'unsent' && operation.choice === undefined) this.fail(operation, 'not-leader');
     else if (operation.phase === 'unsent') this.keepConnecting(operation, operation.choice!);
     else this.fail(operation, 'timeout');
@@ -335,6 +401,11 @@ class SessionClient {
     this.router.markDown(peer);
     for (const operation of [...this.inFlight.values()]) {
       if (operation.target === peer && awaitsAnswer(operation)) this.handleLoss(operation, 'disconnected');
+    }
+    if (this.plan.route === undefined && this.plan.sharesConnection) {
+      // An idle connection breaks too, and no operation then moves on.
+      this.router.avoid(peer);
+      this.plan.connectionsChanged?.();
     }
   }
 
@@ -347,8 +418,10 @@ class SessionClient {
     // Any replica serves a free choice, so another one costs no redirect.
     const mayStay = timedOut && !operation.belief.isFreeChoice;
     operation.isUsuallySlow = mayStay && this.late?.isUsual(this.environment.now() - operation.startedAt);
-    if (!operation.isUsuallySlow) this.router.rotate(operation);
-    this.retry(operation, reason);
+    const keepsConnection = timedOut && this.plan.sharesConnection === true;
+    if (!operation.isUsuallySlow && !keepsConnection) this.router.rotate(operation);
+    if (timedOut) this.retry(operation, reason);
+    else this.repeatOrRetry(operation, reason);
   }
 
   /** Updates `waited`: the longest wait of an attempt that went straight to the replica that had answered last. */

@@ -7,6 +7,8 @@ export type { StoreAnswer, StoreRefusal, StoreResult } from '../replication/clie
 
 export interface StoreRequest extends Message, Omit<ClientRequest, 'from' | 'bytes'> {
   readonly kind: 'store/request';
+  /** A replica that forwards requests, but knows no leader, refuses this one and does not hold it. */
+  readonly requiresLeader?: true;
 }
 
 export interface StoreResponse extends Message {
@@ -14,6 +16,8 @@ export interface StoreResponse extends Message {
   readonly operation: number;
   readonly attempt: number;
   readonly answer: StoreAnswer;
+  /** The request was forwarded over datagrams, so a copy of it may take effect in spite of a refusal. */
+  readonly mayHaveEffect?: true;
 }
 
 export const isStoreRequest = (message: Message): message is StoreRequest => message.kind === 'store/request';
@@ -48,6 +52,22 @@ export const SHUTDOWN_NOTICE: StoreResponse = {
   attempt: HEALTH_CHECK.attempt,
   answer: { status: 'not-leader', leader: undefined },
 };
+
+export const isShutdownNotice = (message: Message): boolean =>
+  isStoreResponse(message) && message.operation === SHUTDOWN_NOTICE.operation;
+
+/** A client opens a connection to a replica that forwards requests, or tests it. */
+export const PING: Message = { kind: 'store/ping' };
+export const isPing = (message: Message): boolean => message.kind === PING.kind;
+
+export interface Pong extends Message {
+  readonly kind: 'store/pong';
+  /** False if the replica is no voter, or is about to be stopped. */
+  readonly takesRequests: boolean;
+}
+
+export const pong = (takesRequests: boolean): Pong => ({ kind: 'store/pong', takesRequests });
+export const isPong = (message: Message): message is Pong => message.kind === 'store/pong';
 
 /** A proxy asks a replica for its role, as `GET /primary` asks Patroni. */
 export interface RoleCheck extends Message {

@@ -37,6 +37,8 @@ export interface SendingPlan {
   send(): MessageCost;
   /** The time at its receiver, in place of `ProcessPlan.cost`. Absent: the message needs no core there. */
   receive?(): MessageCost;
+  /** Whether a peer's message is a client's request that it passes on, and has the `ProcessPlan.cost` of one. Absent: none is. */
+  readonly isRequest?: ((message: Message) => boolean) | undefined;
   /** How many peers the process has. Requests are refused while more than `queueLimit` messages for each wait to be sent. */
   readonly peers: number;
   /** No full queue drops a message between peers, at either end. */
@@ -131,6 +133,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   hasPower(node: NodeId): boolean;
   /** Whether a message sent now from one node to the other could arrive: neither is down, no partition between them. */
   connected(from: NodeId, to: NodeId): boolean;
+  /** How often a process has sent the oldest unacknowledged message of its stream to another without success; 0 if none waits. */
+  retransmissions(from: ProcessId, to: ProcessId): number;
   /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */
   isCutOff(from: NodeId, to: NodeId): boolean;
   /** Whether faults now add less than `timeout` to the median round trip of a small packet, by delay, loss and bandwidth. */

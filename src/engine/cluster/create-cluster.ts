@@ -150,6 +150,7 @@ function networkControl(runtime: ClusterRuntime) {
     linkBandwidth: (from, to) => network.bandwidth(runtime.node(from).plan, runtime.node(to).plan),
     addedLatency: (from, to) => network.addedLatency(from, to),
     handshake: (caller, server, limit) => network.handshake(caller, server, limit),
+    retransmissions: (from, to) => network.retransmissions(from, to),
     lateMessages: () => network.late(),
     impair: (impairment) => network.impair(impairment),
     resetConnections: (one, other, touch) => network.reset(new Set(one), new Set(other), touch),

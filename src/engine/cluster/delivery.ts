@@ -51,7 +51,10 @@ export class Delivery {
     const { process } = host;
     // The door knows that it is there; the compiler does not.
     if (process.cost === undefined) return;
-    const isFromPeer = outbox !== undefined && this.hosts[from].outbox !== undefined;
+    const isFromPeer =
+      outbox !== undefined &&
+      this.hosts[from].outbox !== undefined &&
+      outbox.plan.isRequest?.(this.observer.peek(payload)) !== true;
     const cost = isFromPeer ? outbox.plan.receive?.() : process.cost(this.observer.peek(payload));
     if (cost === undefined) {
       if (!this.waitsForSending('message', life, from, payload)) this.handOver(life, from, payload);

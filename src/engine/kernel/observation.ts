@@ -204,6 +204,8 @@ export interface DiskObservation {
 /** The work that a replica did for one client request. Load is measured from these observations. */
 export interface ServedObservation extends OfServiceOnNode {
   readonly kind: 'served';
+  /** The node has passed the request on to another, which has served it too. */
+  readonly isForwarded?: true;
   /** Present after a fast-forward: it stands for this many requests, which need not be a whole number. */
   readonly extrapolated?: number;
 }

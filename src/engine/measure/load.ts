@@ -23,14 +23,23 @@ function add(counts: Counts, node: NodeId, count: number): void {
   counts.set(node, (counts.get(node) ?? 0) + count);
 }
 
-/** Nodes that take turns differ by one request in most samples, and that difference must not be extrapolated. */
+/** A sample has this entry for the requests that two of its nodes have counted. */
+const FORWARDED: NodeId = -1;
+
+/**
+ * The part of the requests that a node handles. Nodes that take turns differ by one request in most samples, and that difference must not
+ * be extrapolated.
+ */
 function shareOf(node: NodeId, sample: Counts): number {
   const own = sample.get(node);
   if (own === undefined) return 0;
-  const counts = [...sample.values()];
+  const counts = [...sample].filter(([each]) => each !== FORWARDED).map(([, count]) => count);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const forwarded = sample.get(FORWARDED);
+  if (forwarded !== undefined) return own / Math.max(total - forwarded, forwarded);
   const least = counts.reduce((a, b) => Math.min(a, b));
   const takeTurns = counts.every((count) => count <= least + 1);
-  return takeTurns ? 1 / counts.length : own / counts.reduce((sum, count) => sum + count);
+  return takeTurns ? 1 / counts.length : own / total;
 }
 
 /**
@@ -55,14 +64,17 @@ export function watchLoad(trace: Trace, period: Period, idle?: Pick<SteadyStateL
       state,
       () => ({ sample: new Map(), skipped: 0 }),
     );
-  trace.subscribe('served', ({ time, service, node, extrapolated }) => {
+  trace.subscribe('served', ({ time, service, node, extrapolated, isForwarded }) => {
     // Extrapolated requests were served before they are published, which may be at the very end of the period.
     const servedAt = extrapolated === undefined ? time : time - 1;
     if (isMeasured(period, servedAt)) add(countsOf(served, service), node, extrapolated ?? 1);
     // The warm-up may be the only sample of the first steady state.
-    add(countsOf(recent, service), node, 1);
+    const latest = countsOf(recent, service);
     // A fault may come before the state's next skip, which must still have this request in its sample.
-    add(idle?.present === undefined ? countsOf(unsampled, service) : steadyIn(service, idle.present).sample, node, 1);
+    const sample = idle?.present === undefined ? countsOf(unsampled, service) : steadyIn(service, idle.present).sample;
+    add(latest, node, 1);
+    add(sample, node, 1);
+    if (isForwarded) for (const counts of [latest, sample]) add(counts, FORWARDED, 1);
   });
   trace.subscribe('node', forget);
   trace.subscribe('fault', forget);

@@ -25,6 +25,11 @@ export interface SteadyState {
    * two requests may then be skipped, and every request is simulated.
    */
   stalled?(): readonly NodeId[] | undefined;
+  /**
+   * Names the connections of its callers that have yet to follow a fault; empty if there are none. Their timers must keep running, so no
+   * time is skipped, even if the service is idle or stalled.
+   */
+  laggingConnections?(): string;
   /** The costs of its groups of servers, known before it is idle. They show early that a service is too busy for the risk bound. */
   readonly costs?: readonly ServerCosts[];
   /**
@@ -103,6 +108,8 @@ export interface IdleServers extends ServerCosts {
   readonly leader?: NodeId;
   /** Any running server takes reads, though there is a leader. */
   readonly readsAnywhere?: boolean;
+  /** Any running server may get a request, and pass it on. */
+  readonly forwards?: boolean;
   /** The members that run, the leader included, and how many of them vote on one request. */
   readonly running: readonly NodeId[];
   readonly runningVoters: number;

@@ -1,5 +1,6 @@
 /** Compiles the call policy of a client or a service's call, with defaults filled in. */
 
+import { defaultAttemptTimeout } from '../../algorithms/client-library/late-answers.ts';
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import { isRetried } from '../../algorithms/retry/next-attempt.ts';
 import type { Micros } from '../../core/time.ts';
@@ -128,15 +129,10 @@ export function standardCallPolicy(): CallPolicy {
   return { timeout, attemptTimeout: timeout, retry: retryOf(undefined, STANDARD.call.retry().value) };
 }
 
-/** A client can try at least this many replicas within its timeout, so that a lost leader does not use all of it. */
-const REPLICAS_WITHIN_TIMEOUT = 3;
-
 /**
  * The default timeout of one attempt. It is all the remaining time, as in Envoy, gRPC and Finagle, because a slow
  * server may need it. A store's client tries the next replica earlier, because the first may no longer be the leader.
  * That loses nothing, since it then takes late answers.
  */
 export const standardAttemptTimeout = (timeout: Micros, retry: RetrySpec, target: string | null | undefined): Micros =>
-  isCalledViaLeader(target) && isRetried(retry, 'timeout')
-    ? Math.ceil(timeout / Math.min(retry.attempts, REPLICAS_WITHIN_TIMEOUT))
-    : timeout;
+  isCalledViaLeader(target) && isRetried(retry, 'timeout') ? defaultAttemptTimeout(timeout, retry) : timeout;

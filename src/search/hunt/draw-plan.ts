@@ -139,6 +139,7 @@ export function drawPlan(space: HuntSpace, seed: number, only?: FaultPattern): P
     ...(space.stateMachine === undefined ? {} : { stateMachine: space.stateMachine }),
     ...(machineOptions === undefined ? {} : { machineOptions }),
     ...(space.clientLibrary === undefined ? {} : { clientLibrary: space.clientLibrary }),
+    ...(space.forwarding === undefined ? {} : { forwarding: space.forwarding }),
     ...(isStore && draw.chance(SLOW_RETRIES) ? { backoff: SLOW_BACKOFF } : {}),
     ...(configuration.keepers === undefined ? {} : { keepers: configuration.keepers }),
     ...builder.decisions(),

@@ -1,6 +1,7 @@
 /** What a hunt may draw from: plain data. */
 
 import type { AlgorithmChoice, ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
 import type { HuntedScenario } from './general/hunted-scenario.ts';
 import type { Restrictions } from './restrictions.ts';
 
@@ -15,6 +16,8 @@ export interface HuntSpace {
   readonly stateMachine?: AlgorithmChoice;
   /** The clients' library. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
+  /** Present if the replicas forward requests. */
+  readonly forwarding?: { readonly timeout: Micros };
   /** Present in the general space. */
   readonly scenario?: HuntedScenario;
   /** The protocol, and its next version, which machines are brought to and back from. Absent: there is no upgrade. */

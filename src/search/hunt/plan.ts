@@ -35,6 +35,8 @@ export interface Plan {
   readonly machineOptions?: ParameterValues;
   /** The library that clients use. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
+  /** Present if the replicas forward requests. */
+  readonly forwarding?: { readonly timeout: Micros };
   /** Present in the general space. The machines are then the scenario's, and `protocol` is only a title. */
   readonly scenario?: HuntedScenario;
   readonly voters: number;

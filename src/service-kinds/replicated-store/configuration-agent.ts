@@ -87,7 +87,12 @@ class ConfigurationAgent implements Process {
     this.environment = environment;
     this.plan = plan;
     this.key = `configuration/${name}`;
-    this.keeper = createStoreCaller(keeper.createClient, environment, { ...CALLS, replicas: keeper.processes, random });
+    this.keeper = createStoreCaller(keeper.createClient, environment, {
+      ...CALLS,
+      replicas: keeper.processes,
+      random,
+      followsRedirects: true,
+    });
     this.leases = createMemberLeases(environment, this.keeper, `${this.key}/lease`);
   }
 

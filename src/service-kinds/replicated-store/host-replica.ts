@@ -32,6 +32,7 @@ import type { LogObservation, NodeId } from '../../engine/kernel/observation.ts'
 import type { Trace } from '../../engine/kernel/trace.ts';
 import { createCheckpoints } from './checkpoints.ts';
 import { noteLoad, watchLoadOfLate } from './expected-latency.ts';
+import { type ForwardedAnswer, isForwardedRequest } from './forwarding/forward-messages.ts';
 import { meterReplicas } from './protocol-metrics.ts';
 import { createSchemeReplica } from './scheme-replica.ts';
 import { createStoreReplica, type StoreReplica } from './store-replica.ts';
@@ -203,10 +204,11 @@ const commandName = ({ session }: KeyValueCommand): string | undefined =>
 
 /**
  * CPU time: requests on any core, messages one at a time. A message between replicas is charged to its sender, so a leader's cost does
- * not depend on how many acknowledgements its followers merge. Any other, such as a role check, is charged on arrival. Streams `cpu/<process>/…`.
+ * not depend on how many acknowledgements its followers merge. Any other, such as a role check, is charged on arrival.
+ * A forwarded request costs both replicas as much as a client's. Streams `cpu/<process>/…`.
  */
 export function replicaCosts(
-  spec: Pick<ReplicatedStoreSpec, 'requestCost' | 'messageCost' | 'receiveCost'>,
+  spec: Pick<ReplicatedStoreSpec, 'requestCost' | 'messageCost' | 'receiveCost' | 'forwarding'>,
   peers: number,
   seed: number,
   process: string,
@@ -216,8 +218,8 @@ export function replicaCosts(
   const message = costOf(spec.messageCost, 'serial', seed, `cpu/${process}/message`);
   const receive = spec.receiveCost && costOf(spec.receiveCost, 'serial', seed, `cpu/${process}/receive`);
   return {
-    cost: (received) => (isRequest(received) ? request() : message()),
-    sending: { send: message, receive, peers },
+    cost: (received) => (isRequest(received) || isForwardedRequest(received) ? request() : message()),
+    sending: { send: message, receive, peers, isRequest: spec.forwarding && isForwardedRequest },
   };
 }
 
@@ -233,8 +235,15 @@ function costOf(spec: DistributionSpec, thread: MessageCost['thread'], seed: num
 
 /** A full CPU queue: clients are told, messages of the protocol are dropped, which it takes for a slow network. */
 export function refuseRequest(from: ProcessId, message: Message, environment: Environment<Message, unknown>): void {
-  if (!isStoreRequest(message)) return;
-  const { operation, attempt } = message;
-  const response: StoreResponse = { kind: 'store/response', operation, attempt, answer: { status: 'overload' } };
-  environment.send(from, response, responseBytes(0));
+  const answer = { status: 'overload' } as const;
+  const bytes = responseBytes(0);
+  if (isStoreRequest(message)) {
+    const { operation, attempt } = message;
+    const response: StoreResponse = { kind: 'store/response', operation, attempt, answer };
+    environment.send(from, response, bytes);
+  } else if (isForwardedRequest(message)) {
+    const { id, attempt } = message;
+    const response: ForwardedAnswer = { kind: 'store/forward-answer', id, attempt, answer, bytes };
+    environment.send(from, response, bytes);
+  }
 }

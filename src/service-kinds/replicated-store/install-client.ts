@@ -108,6 +108,7 @@ function installMachine(
           valueBytes,
           random,
           recorder,
+          sharesConnection: spec.sharedConnection !== undefined,
         };
         caller.living = service.createClient(environment, plan, {
           invoked: observer.invoked,

@@ -1,5 +1,6 @@
 /** The kind `replicated-store`: a key-value store that is replicated by a consensus protocol or a replication scheme. */
 
+import { etcdClient } from '../../algorithms/client-library/etcd-client.ts';
 import { sessionClient } from '../../algorithms/client-library/session-client.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { electionTimeoutOf } from '../../algorithms/consensus/timers.ts';
@@ -68,7 +69,7 @@ function observedStore(store: ReplicatedStore, cluster: Cluster): ObservedStore 
 /** A client library of a plug-in chooses replicas itself. */
 function routableRoles({ consensus, options, clientLibrary }: ReplicatedStoreSpec): readonly ProxyRole[] {
   const entryPoints = replicationSchemes.get(consensus)?.entryPoints(options) ?? 'one';
-  if ((clientLibrary?.name ?? sessionClient.name) !== sessionClient.name) return [];
+  if (![sessionClient.name, etcdClient.name].includes(clientLibrary?.name ?? sessionClient.name)) return [];
   if (entryPoints === 'one') return ['primary'];
   // In a chain, the replica that answers a write is not the one that was asked.
   return consensus === primaryBackup.name ? PROXY_ROLES : [];

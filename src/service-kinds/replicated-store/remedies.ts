@@ -22,6 +22,7 @@ import {
 } from '../../simulation/compare/remedies/candidate.ts';
 import { moreMachines, spreadCandidates, twiceTheCores } from '../../simulation/compare/remedies/machines.ts';
 import { sized } from '../../simulation/compare/remedies/sizes.ts';
+import { clientCandidates } from './client-remedies.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 
 type Replicated = BaseSpec & { readonly options: ParameterValues };
@@ -215,5 +216,5 @@ export function storeRemedies(spec: ReplicatedStoreSpec, context: RemedyContext)
     relaxes: { keys: [`services.${spec.name}.options.copies`] },
     promise: 1,
   };
-  return [moreCopies, moreReplicas(spec, replicas, context), ...usable];
+  return [moreCopies, moreReplicas(spec, replicas, context), ...usable, ...clientCandidates(spec, context)];
 }

@@ -16,6 +16,7 @@ import type { NodeId } from '../../engine/kernel/observation.ts';
 import { watchProcesses } from '../../engine/kernel/observations/process-state.ts';
 import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
+import { type ForwardingPlan, withForwarding } from './forwarding/with-forwarding.ts';
 import { hostReplicas, refuseRequest, replicaCosts, type StoreMembers } from './host-replica.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { createSkippedUpdateLog, type SkippedUpdateLog } from './skipped-updates.ts';
@@ -49,6 +50,8 @@ export class ReplicaSet {
   readonly environments = new Map<NodeId, Environment<Message, unknown>>();
   /** For a replication scheme: each node's latest incarnation, running or not, until its disk is wiped. */
   readonly latest = new Map<NodeId, SchemeReplica>();
+  /** See `ClientPlan.followsRedirects`. */
+  readonly redirected = new Set<ProcessId>();
   readonly disks: StoreDisks;
 
   private readonly context: StoreContext;
@@ -141,6 +144,16 @@ export class ReplicaSet {
     );
   }
 
+  /** Whether clients that choose among the members should use the replica on this node. A scheme has only members. */
+  takesRequests(node: NodeId): boolean {
+    const replica = this.on(node);
+    if (replica === undefined || this.shuttingDown.has(node)) return false;
+    if (!('consensus' in replica)) return true;
+    const { voters, outgoing } = replica.status().membership;
+    const process = this.processOn(node);
+    return voters.includes(process) || outgoing.includes(process);
+  }
+
   start(node: NodeId): void {
     const { cluster, kernel, trace, versions } = this.context;
     this.started.add(node);
@@ -173,13 +186,17 @@ export class ReplicaSet {
     return this.nodes.map((node) => {
       const name = `${spec.name}@${this.nameOf(node)}`;
       const createReplica = factoryFor(node);
+      const forwarding = this.forwardingOn(node);
       return cluster.addProcess({
         name,
         service: spec.name,
         node,
         transport: spec.transport,
         create: (environment) => {
-          const replica = createReplica(environment);
+          const replica =
+            forwarding === undefined
+              ? createReplica(environment)
+              : withForwarding(environment, forwarding, createReplica);
           this.shuttingDown.delete(node);
           this.environments.set(node, environment);
           if ('request' in replica) this.latest.set(node, replica);
@@ -191,6 +208,23 @@ export class ReplicaSet {
         refuse: refuseRequest,
       });
     });
+  }
+
+  private forwardingOn(node: NodeId): ForwardingPlan | undefined {
+    const { kernel, trace, spec } = this.context;
+    if (spec.forwarding === undefined) return undefined;
+    const service = spec.shard?.store ?? spec.name;
+    return {
+      timeout: spec.forwarding.timeout,
+      mayDuplicate: spec.transport === 'datagram',
+      isReplica: (process) => this.processes.includes(process),
+      followsRedirects: (client) => this.redirected.has(client),
+      takesRequests: () => this.takesRequests(node),
+      relayed() {
+        if (trace.wants('served'))
+          trace.publishUnordered({ kind: 'served', time: kernel.now, service, node, isForwarded: true });
+      },
+    };
   }
 
   /** `keeper` returns the store that holds the configuration, once all stores are installed. */

@@ -30,6 +30,7 @@ export const storeSettings = declareSettings<ReplicatedStoreSpec, keyof BaseSpec
   queueLimit: NO_MEMORY,
   restartInPlace: NO_MEMORY,
   strictReconfiguration: NO_MEMORY,
+  forwarding: NO_MEMORY,
   consensus: choosesAlgorithm((protocol, { options }, { name }) => ({
     subject: `the protocol of ${name}`,
     entry: consensusProtocols.get(protocol) ?? replicationSchemes.get(protocol),

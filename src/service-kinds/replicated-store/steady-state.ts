@@ -25,6 +25,7 @@ export function storeSteadyState(context: InstallContext, shards: readonly Repli
   const common = {
     costs: shards.map(costsOf),
     stalled: () => (shards.every((shard) => isStalled(cluster, shard)) ? runningOf(cluster, shards[0]) : undefined),
+    laggingConnections: () => shards.reduce((name, { callers }) => name + callers.lag(), ''),
     skipWrites: createWriteSkipper(context, shards),
   };
   const isRing = replicationSchemes.get(shards[0].spec.consensus)?.steadyCopies !== undefined;
@@ -86,7 +87,7 @@ function leadershipOf(cluster: Cluster, store: ReplicatedStore): Leadership | un
   // In a chain the order of the members decides who serves what.
   const position = (node: NodeId): number => status.membership.voters.indexOf(store.processOn(node));
   if (entryPointsOf(store.spec) !== 'one') members.sort((a, b) => position(a) - position(b));
-  return { name: `${leader} of ${members.join()}`, leader, status, members };
+  return { name: `${leader} of ${members.join()}${store.callers.entryPoints()}`, leader, status, members };
 }
 
 function idleShard(context: InstallContext, store: ReplicatedStore): IdleState | undefined {
@@ -107,6 +108,7 @@ function idleShard(context: InstallContext, store: ReplicatedStore): IdleState |
   const servers: IdleServers = {
     leader,
     readsAnywhere: entryPointsOf(store.spec) !== 'one',
+    forwards: store.spec.forwarding !== undefined,
     running: members,
     runningVoters: voters.length,
     spareVoters: waitsForEach ? 1 : spareVoters(status.membership, voters),
@@ -204,6 +206,7 @@ function obstacleOf(cluster: Cluster, store: ReplicatedStore): string | undefine
     const areAllRunning = running.length === store.replicas().length;
     return `${store.name} has no leader${areAllRunning ? '' : `, while ${describeRunning(running.map(nameOf))}`}`;
   }
+  if (store.callers.lag() !== '') return `the connections to ${store.name} have yet to follow a fault`;
   const busy = running.find((node) => store.quiescence(node) === undefined);
   return busy === undefined ? undefined : `${store.name} always has work on ${nameOf(busy)}`;
 }

@@ -5,7 +5,7 @@ import { type ClientFactory, clientFactory, clientLibraries } from '../../algori
 import { ROLE_CHECK_KINDS, responseBytes, SHUTDOWN_NOTICE } from '../../algorithms/client-library/store-messages.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
-import type { CallPolicy, ConnectionAttempt } from '../../algorithms/retry/call-policy.ts';
+import type { CallPolicy, ConnectionAttempt, SharedConnectionSpec } from '../../algorithms/retry/call-policy.ts';
 import type { AlgorithmChoice } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
@@ -13,19 +13,24 @@ import type { ConnectionPlan } from '../../engine/cluster/network/endpoint.ts';
 import type { Topology } from '../../engine/cluster/topology.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
 import { connectionPlanOf } from '../../engine/service-runtime/calls/connection-plan.ts';
+import { hasRoute } from '../../engine/service-runtime/calls/store-routes.ts';
 import { tryConnection } from '../../engine/service-runtime/calls/try-connection.ts';
 import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
+import { CallerConnections } from './caller-connections.ts';
 import { entryPointsOf } from './entry-points.ts';
 import type { ReplicaControl } from './reconfiguration/reconfigure.ts';
 import type { ReplicaSet, StoreContext } from './replica-set.ts';
 import type { HostedSchemeReplica } from './scheme-replica.ts';
+
+type StoreCall = CallPolicy & Pick<CallSpec, 'dns' | 'proxy'>;
 
 export interface StoreClients {
   /** Creates one incarnation of the store's client library on any machine. */
   readonly createClient: ClientFactory;
   /** What becomes of a new connection from a node to a replica now. */
   connect(from: NodeId, replica: ProcessId, timeout?: Micros): ConnectionAttempt;
+  readonly callers: CallerConnections;
   /** The steps of an orderly stop of a running replica. */
   readonly shutdown: Pick<ReplicaControl, 'dismiss' | 'announce'>;
 }
@@ -38,14 +43,25 @@ export const connectToReplica = (
 ): ConnectionAttempt =>
   tryConnection(cluster, from, cluster.nodeOf(replica), cluster.processAt(replica) !== undefined, timeout);
 
+/** The call's own `sharedConnection`, or else that of the library. A call through a name or a proxy does not use the library's. */
+function sharedConnectionOf(library: AlgorithmChoice | undefined, call: StoreCall): SharedConnectionSpec | undefined {
+  if (library === undefined || hasRoute(call) || call.sharedConnection?.timeout !== undefined)
+    return call.sharedConnection;
+  return clientLibraries.get(library.name)?.sharedConnection?.(library.options) ?? call.sharedConnection;
+}
+
 /** A client library that may rely on the order of its messages connects like a peer, unless the call has a `sharedConnection`. */
 export function storeConnections(
   { clientLibrary }: BaseSpec & { readonly clientLibrary?: AlgorithmChoice },
-  call: CallPolicy & Pick<CallSpec, 'proxy'>,
+  call: StoreCall,
   topology: Topology,
 ): ConnectionPlan | undefined {
   const checks = call.proxy && { kinds: ROLE_CHECK_KINDS, waitMax: call.proxy.healthChecks.timeout };
-  const plan = connectionPlanOf(call, topology, checks);
+  const plan = connectionPlanOf(
+    { ...call, sharedConnection: sharedConnectionOf(clientLibrary, call) },
+    topology,
+    checks,
+  );
   const needsOrder = clientLibrary !== undefined && !clientLibraries.get(clientLibrary.name)?.hasIndependentRequests;
   return needsOrder && plan?.kind === 'separate' ? undefined : plan;
 }
@@ -67,20 +83,30 @@ export function storeClients({ cluster, spec }: StoreContext, replicas: ReplicaS
     !replicas.started.has(node) || replicas.shuttingDown.has(node) || spec.spares.includes(node);
   const connect: StoreClients['connect'] = (from, replica, timeout) =>
     connectToReplica(cluster, from, replica, timeout);
+  const callers = new CallerConnections(cluster, replicas);
+  const nameOf = (replica: ProcessId): string => cluster.topology.nodes[cluster.nodeOf(replica)].name;
+  const connectionsChanged = (): void => callers.changed();
+  const completePlan = (self: ProcessId, plan: ClientPlan): ClientPlan => {
+    const standby = plan.replicas.filter((replica) => isStandby(cluster.nodeOf(replica)));
+    const isForwarded = spec.forwarding !== undefined && plan.followsRedirects !== true;
+    const own: ClientPlan = Object.assign({}, plan, { standby, isForwarded, nameOf, connectionsChanged });
+    if ((plan.retry.on ?? plan.retry.backoffAfter) !== undefined)
+      Object.assign(own, { connect: (replica: ProcessId) => connect(cluster.nodeOf(self), replica) });
+    // The leader of a consensus group answers everything, so a caller that needs fresh values may keep to it.
+    const keepsToLeader = scheme === undefined && !isForwarded && (plan.entryPoints ?? entryPoints) === 'one';
+    if (keepsToLeader || plan.route !== undefined) return own;
+    return Object.assign(own, { entryPoints, near: replicasNear(cluster, self, plan.replicas) });
+  };
   return {
     connect,
+    callers,
     createClient(environment, plan, observer) {
       const { self } = environment;
-      const standby = plan.replicas.filter((replica) => isStandby(cluster.nodeOf(replica)));
-      const own: ClientPlan = Object.assign({}, plan, { standby });
       clients.add(self);
-      if ((plan.retry.on ?? plan.retry.backoffAfter) !== undefined)
-        Object.assign(own, { connect: (replica: ProcessId) => connect(cluster.nodeOf(self), replica) });
-      // The leader of a consensus group answers everything, so a caller that needs fresh values may keep to it.
-      const keepsToLeader = scheme === undefined && (plan.entryPoints ?? entryPoints) === 'one';
-      if (keepsToLeader || plan.route !== undefined) return createLibrary(environment, own, observer);
-      const near = replicasNear(cluster, self, plan.replicas);
-      return createLibrary(environment, Object.assign(own, { entryPoints, near }), observer);
+      if (plan.followsRedirects) replicas.redirected.add(self);
+      const client = createLibrary(environment, completePlan(self, plan), observer);
+      callers.watch(self, client);
+      return client;
     },
     shutdown: {
       dismiss: scheme && ((node) => schemeReplicaOn(node)?.leave?.()),

@@ -90,7 +90,18 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
       const { processes: replicas, createClient } = store();
       const first = index % replicas.length;
       const recorder = policyMetersOf(kernel).recorderOf(service);
-      const calls = { replicas, first, timeout, attemptTimeout, retry, valueBytes: VALUE_BYTES, random, recorder };
+      const sharesConnection = call.sharedConnection !== undefined;
+      const calls = {
+        replicas,
+        first,
+        timeout,
+        attemptTimeout,
+        retry,
+        valueBytes: VALUE_BYTES,
+        random,
+        recorder,
+        sharesConnection,
+      };
       evidence = new StoreEvidence({ service: call.target, caller: node, cluster, kernel });
       const create = (more?: Partial<ClientPlan>): StoreCaller =>
         createStoreCaller(createClient, environment, more ? { ...calls, ...more } : calls, evidence.attemptLost);

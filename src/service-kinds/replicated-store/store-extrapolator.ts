@@ -50,6 +50,7 @@ export function storeExtrapolator(
     backlog: () => sum((shard) => shard.pending() + (hasLog ? lagOf(shard) : 0)),
     needsRequests() {
       if (!shards[0].routes.areSettled()) return fastForwardMessages.rerouting(spec.name);
+      if (shards.some(({ callers }) => callers.awaitRequests())) return fastForwardMessages.silentReplica(spec.name);
       downSince = hasLog || spec.voters.every(cluster.isRunning) ? undefined : (downSince ?? kernel.now);
       return kernel.now < (downSince ?? -Infinity) + MISSED_WRITES_MAX
         ? fastForwardMessages.missingWrites(spec.name)
@@ -60,6 +61,7 @@ export function storeExtrapolator(
   // A sample has no metric of single keys, so drawn keys can stand for the writes of a single client, as in an idle skip.
   const mayDrawKeys = !hasLog && direct !== undefined && users.length === 1 && mayWriteKeys(world);
   return (context) => {
+    for (const { callers } of shards) callers.onChange = context.wake;
     const steady = mayDrawKeys && context.isSample ? withDrawnKeys(service, shards[0], direct, world) : service;
     return { ...steadyStateExtrapolator(steady, world, context), skew };
   };

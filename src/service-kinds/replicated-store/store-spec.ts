@@ -25,6 +25,8 @@ export interface ReplicatedStoreSpec {
   readonly stateMachine?: AlgorithmChoice;
   /** The client library. Default: `session-client`. */
   readonly clientLibrary?: AlgorithmChoice;
+  /** Replicas pass on the requests that they cannot serve. Absent: they answer with a redirect. */
+  readonly forwarding?: ForwardingSpec;
   /** The number of replica groups, which share the machines and partition the keys. Default: 1. */
   readonly shards?: number;
   /** For a shard: its position, and the store to which it belongs. */
@@ -53,6 +55,11 @@ export interface ReplicatedStoreSpec {
   readonly callersLag?: Micros;
   /** Admin operations at given simulated times: membership changes, leadership transfers, restarts and upgrades. */
   readonly operations: readonly ServiceOperation[];
+}
+
+export interface ForwardingSpec {
+  /** How long a replica holds a request, or waits for its answer. */
+  readonly timeout: Micros;
 }
 
 export interface SentinelsSpec {

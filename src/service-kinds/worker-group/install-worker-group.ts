@@ -180,7 +180,11 @@ function installLockClient(
     transport: 'stream',
     create(environment) {
       const plan = { ...CALL_TIMEOUTS, replicas, first: number % replicas.length, valueBytes: VALUE_BYTES, random };
-      caller = createStoreCaller(store.createClient, environment, { ...plan, entryPoints: 'one' });
+      caller = createStoreCaller(store.createClient, environment, {
+        ...plan,
+        entryPoints: 'one',
+        followsRedirects: true,
+      });
       return caller.client;
     },
   });

@@ -35,7 +35,7 @@ export function installReleaseOnStop(cluster: Cluster, trace: Trace, plan: Relea
     node: storageNode,
     transport: 'stream',
     create(environment) {
-      caller = createStoreCaller(store.createClient, environment, calls);
+      caller = createStoreCaller(store.createClient, environment, { ...calls, followsRedirects: true });
       return caller.client;
     },
   });

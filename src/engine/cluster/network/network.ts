@@ -268,6 +268,13 @@ export class Network {
     this.ownerOf(flow).cut(flow);
   }
 
+  /** See `Cluster.retransmissions`. */
+  retransmissions(from: ProcessId, to: ProcessId): number {
+    const flow = this.table.find(from, to);
+    const { ends } = this.table;
+    return flow === NO_FLOW || ends.retry(flow) === 0 ? 0 : ends.retries(flow) + 1;
+  }
+
   blocked(from: NodePlan, to: NodePlan): boolean {
     return this.links.between(from, to).blocked();
   }

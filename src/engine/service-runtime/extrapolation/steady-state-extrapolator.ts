@@ -21,7 +21,7 @@ export interface SteadyService {
   readonly name: string;
   /** Every node on which it may run. */
   readonly nodes: readonly NodeId[];
-  readonly steadyState: Pick<SteadyState, 'converged' | 'idle' | 'stalled' | 'skipWrites'>;
+  readonly steadyState: Pick<SteadyState, 'converged' | 'idle' | 'stalled' | 'skipWrites' | 'laggingConnections'>;
   /** The writes that it has taken so far, and the size of a value. Absent: it keeps no data. */
   readonly writes?: { count(): number; readonly like: Pick<SkippedWrites, 'valueBytes' | 'keys'> };
   /** How long its callers take to notice a fault, if its steady state does not show that. */
@@ -70,17 +70,18 @@ export function steadyStateExtrapolator(
   };
   const stateName = (): string | undefined =>
     steadyState.converged?.() ?? steadyState.idle()?.name ?? steadyState.stalled?.()?.join();
+  const lag = (): string => steadyState.laggingConnections?.() ?? '';
   let before = read();
 
   return {
     reactionTimes: { fault: SECOND + (service.noticedWithin ?? 0), step: 0 },
-    regime: () => `${stateName()} ${nodes.map((node) => cluster.speedOf(node))}`,
+    regime: () => `${stateName()}${lag()} ${nodes.map((node) => cluster.speedOf(node))}`,
     needsRequests: () =>
       steadyState.converged === undefined || stateName() !== undefined
         ? service.needsRequests?.()
         : fastForwardMessages.notConverged(name),
-    isIdle: () => steadyState.idle() !== undefined || steadyState.stalled?.() !== undefined,
-    isSettled: () => stateName() !== undefined,
+    isIdle: () => lag() === '' && (steadyState.idle() !== undefined || steadyState.stalled?.() !== undefined),
+    isSettled: () => lag() === '' && stateName() !== undefined,
     backlog: () => service.backlog?.() ?? 0,
     beginWindow() {
       before = read();

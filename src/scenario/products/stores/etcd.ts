@@ -10,6 +10,7 @@ import {
 } from '../product.ts';
 import { isOn, wholeNumber } from '../proxy-keys.ts';
 import { ON_AND_OFF, scaleCount, spellAsYaml, wholeUnits } from '../tuning.ts';
+import { CLIENT_SETTINGS, clientKeys, clientSettingsFor } from './etcd-client-settings.ts';
 import { readYamlSettings } from './read-yaml-settings.ts';
 import { milliseconds, protocolKeys } from './store-keys.ts';
 
@@ -22,23 +23,28 @@ const TICKS_MIN = 5;
 const ENVIRONMENT = 'a file of variables';
 const SHADOWED = 'a variable beside its flag';
 
+/** Its `ReqTimeout` is this plus two election timeouts. */
+const REQUEST_TIMEOUT_BASE = 5000;
+
+const SERVER_SETTINGS: Product['settings'] = {
+  [HEARTBEAT]: { doc: 'the milliseconds between two heartbeats', default: '100', scale: scaleCount },
+  [ELECTION]: {
+    doc: 'a follower starts an election after between one and two times this many milliseconds',
+    default: '1000',
+    scale: scaleCount,
+  },
+  'pre-vote': { doc: 'a candidate first asks whether it could win', default: 'true', tries: ON_AND_OFF },
+  [STRICT]: { doc: 'membership changes that endanger the quorum are refused', default: 'true', tries: ['true'] },
+  'snapshot-count': { doc: 'the number of entries between two snapshots', default: '10000', scale: scaleCount },
+};
+
 export const etcd: Product = {
   name: 'etcd',
   summary: 'etcd, from its YAML file, its ETCD_ variables or its flags',
-  source: 'etcd 3.6: etcdserver/server.go and etcdserver/raft.go',
+  source: 'etcd 3.6: etcdserver/server.go, etcdserver/raft.go and the Config of clientv3',
   example: '{kind: replicated-store, instances: 3, product: etcd, settings: {election-timeout: 2500}}',
   kinds: ['replicated-store'],
-  settings: {
-    [HEARTBEAT]: { doc: 'the milliseconds between two heartbeats', default: '100', scale: scaleCount },
-    [ELECTION]: {
-      doc: 'a follower starts an election after between one and two times this many milliseconds',
-      default: '1000',
-      scale: scaleCount,
-    },
-    'pre-vote': { doc: 'a candidate first asks whether it could win', default: 'true', tries: ON_AND_OFF },
-    [STRICT]: { doc: 'membership changes that endanger the quorum are refused', default: 'true', tries: ['true'] },
-    'snapshot-count': { doc: 'the number of entries between two snapshots', default: '10000', scale: scaleCount },
-  },
+  settings: { ...SERVER_SETTINGS, ...CLIENT_SETTINGS },
   notModelled: {
     'initial-election-tick-advance': 'a member that starts waits for a whole election timeout',
     'quota-backend-bytes': 'the store never runs out of space, unless its disk does',
@@ -75,13 +81,21 @@ export const etcd: Product = {
       ['leaderWaitsForDisk', true],
       ['leaderStallsWithDisk', true],
     ]);
-    return [...protocol, { key: 'strictReconfiguration', value: String(isOn(settings, STRICT)), from: [STRICT] }];
+    const client = protocol.length > 0 ? clientKeys(settings, scenario) : [];
+    const requestTimeout = milliseconds(REQUEST_TIMEOUT_BASE + 2 * election);
+    const forwards = client.length > 0 || scenario.written('forwarding') === 'true';
+    return [
+      ...protocol,
+      { key: 'strictReconfiguration', value: String(isOn(settings, STRICT)), from: [STRICT] },
+      ...client,
+      ...(forwards ? [{ key: 'forwardingTimeout', value: requestTimeout, from: [ELECTION] }] : []),
+    ];
   },
 };
 
 function settingsFor(key: string, value: string, present: PresentSettings): SettingValues | undefined {
   if (key === 'options.preVote') return { 'pre-vote': value };
-  if (key !== 'options.electionTimeout') return undefined;
+  if (key !== 'options.electionTimeout') return clientSettingsFor(key, value);
   const election = Math.min(ELECTION_MAX, wholeUnits(value, MILLISECOND));
   return { [ELECTION]: election, [HEARTBEAT]: Math.min(Number(present[HEARTBEAT]), Math.floor(election / TICKS_MIN)) };
 }
@@ -119,9 +133,12 @@ function envEntries(text: string, declared: readonly string[]): FileSetting[] {
   });
 }
 
-/** Variables and flags are found in any text, such as a systemd unit or a manifest. Flags win, as they come last. */
+/**
+ * Variables and flags are found in any text, such as a systemd unit or a manifest. Flags win, as they come last. The settings of a
+ * client are left out, because those in such a file belong to a health check or a script.
+ */
 function readEtcd(text: string): SettingsSection[] {
-  const declared = [...Object.keys(etcd.settings), ...Object.keys(etcd.notModelled ?? {})];
+  const declared = [...Object.keys(SERVER_SETTINGS), ...Object.keys(etcd.notModelled ?? {})];
   const lines = text.split('\n').map((line) => line.replace(/(^|\s)#.*|^\s*;.*/, ''));
   const find = (pattern: RegExp): FileSetting[] =>
     lines.flatMap((content, index) =>
@@ -138,10 +155,13 @@ function readEtcd(text: string): SettingsSection[] {
     INCLUDE.test(line) ? [{ name: ENVIRONMENT, value: '…', line: index + 1 }] : [],
   );
   const shadowed = variables
-    .filter(({ name }) => Object.hasOwn(etcd.settings, name) && flags.some((flag) => flag.name === name))
+    .filter(({ name }) => Object.hasOwn(SERVER_SETTINGS, name) && flags.some((flag) => flag.name === name))
     .map(({ line }) => ({ name: SHADOWED, value: '…', line }));
   const found = [...includes, ...shadowed, ...variables, ...flags];
-  if (isBlank || found.length > 0) return [{ name: '', settings: found.filter(({ value }) => value !== '') }];
+  if (isBlank || found.length > 0)
+    return [
+      { name: '', settings: found.filter(({ name, value }) => value !== '' && !Object.hasOwn(CLIENT_SETTINGS, name)) },
+    ];
   const at = readYamlSettings(text);
   const settings = [...COMMON_KEYS, ...declared].flatMap((name) => {
     const setting = at(name);

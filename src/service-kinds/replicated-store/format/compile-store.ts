@@ -16,6 +16,7 @@ import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../store-spec.ts';
 import { firstFatalMove } from './check-moves.ts';
+import { checkEndpoints, compileForwarding } from './compile-forwarding.ts';
 import { storeMessages } from './messages.ts';
 import { compileSentinels } from './sentinels.ts';
 import { countedSpares } from './spares.ts';
@@ -226,6 +227,8 @@ export const compileStore = (
   const reserves = [...new Set(operations.flatMap((one) => (one.type === 'run-on' ? one.nodes : [])))].filter(
     (node) => !placed.has(node),
   );
+  const forwarding = compileForwarding({ name, draft }, context);
+  checkEndpoints({ name, draft }, [...placed, ...reserves], context);
   const spec: ReplicatedStoreSpec = {
     kind: 'replicated-store',
     name,
@@ -235,7 +238,8 @@ export const compileStore = (
     ...(draft.stateMachine === undefined ? {} : { stateMachine: draft.stateMachine }),
     ...(keeper === undefined ? {} : { configuration: keeper.text }),
     ...(sentinels === undefined ? {} : { sentinels }),
-    ...(draft.clientLibrary === undefined ? {} : { clientLibrary: draft.clientLibrary }),
+    ...(draft.clientLibrary === undefined ? {} : { clientLibrary: draft.clientLibrary.value }),
+    ...(forwarding && { forwarding }),
     ...(draft.shards === undefined || draft.shards.value === 1 ? {} : { shards: draft.shards.value }),
     ...replicas,
     ...(reserves.length === 0 ? {} : { reserves }),

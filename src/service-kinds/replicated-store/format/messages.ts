@@ -35,6 +35,23 @@ export const storeMessages = {
     say('conflict', `${scheme} cannot move to other nodes: the replicas of each key are fixed`, {
       expected: 'no run-on, or a store with consensus, primary-backup, chain or craq',
     }),
+  hasNoLeader: (scheme: string) =>
+    say('conflict', `${scheme} has no leader to which its replicas could forward requests`, {
+      expected:
+        'no forwarding and the default client library, or a store with consensus, primary-backup, chain or craq',
+    }),
+  needsForwarding: (library: string) =>
+    say('conflict', `${library} follows no redirects, so the replicas must forward its requests`, {
+      expected: 'forwarding: true, or clientLibrary: session-client',
+    }),
+  forwardsNothing: (store: string) =>
+    say('questionable', `forwardingTimeout has no effect, because ${store} forwards no requests`, {
+      expected: 'forwarding: true beside it',
+    }),
+  notAnEndpoint: (name: string, store: string, known: readonly string[]) =>
+    say('unknown-name', `${quote(name)} is not a member of ${store}`, {
+      expected: `all, local, or some of ${list(known)}`,
+    }),
   onlyBeside: (key: string, other: string) => say('conflict', `${key} needs ${other}, which is missing`),
   notAVersion: (version: string, protocol: string, known: readonly string[]) =>
     say('unknown-name', `${quote(version)} is not a version of ${protocol}`, { expected: anyOf(known) }),

@@ -9,6 +9,7 @@ import { printText } from '../../../scenario/print/print-text.ts';
 import { type Mapping, mapping, same, unlessEmpty } from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../store-spec.ts';
+import { defaultForwardingTimeout } from './compile-forwarding.ts';
 import { printSentinels } from './sentinels.ts';
 import { operationShape, storeRecord } from './store-shape.ts';
 
@@ -35,6 +36,7 @@ export const printStore = (
     consensus: method,
     configuration,
     sentinels,
+    forwarding,
     options,
     voters,
     learners,
@@ -63,6 +65,8 @@ export const printStore = (
         ['learners', list(learners)],
         ['spares', list(spares)],
       ]),
+      forwarding: forwarding && true,
+      forwardingTimeout: forwarding?.timeout === defaultForwardingTimeout().value ? undefined : forwarding?.timeout,
       cpu: { request: service.requestCost, message: service.messageCost, receive: service.receiveCost },
     }).fields,
     [

@@ -174,8 +174,16 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       'the state machine that applies the log and keeps the client sessions (default: key-value)',
     ),
     clientLibrary: optional(
-      algorithmShape('client library', vocabulary.clientLibraries),
-      'the client library, which chooses replicas, retries and keeps sessions (default: session-client)',
+      located(algorithmShape('client library', vocabulary.clientLibraries)),
+      'the client library, which chooses replicas, retries and keeps sessions (default: session-client, but etcd-client with the product etcd)',
+    ),
+    forwarding: optional(
+      located(trueOrFalse),
+      'for a store with a leader: a replica passes on the requests that it cannot serve, and holds them while it knows no leader. Both replicas pay the CPU time of a request. false: it answers with a redirect (default: false, but true with etcd-client)',
+    ),
+    forwardingTimeout: optional(
+      located(quantity('duration', { min: 1000 })),
+      `with forwarding: how long a replica holds a request or waits for its answer, before the caller gets an error (default: ${DEFAULTS.forwardingTimeout.text}; source: ${DEFAULTS.forwardingTimeout.source})`,
     ),
     shards: knownAs(
       'partitions',

@@ -15,19 +15,20 @@ const algorithmNamed = (name: string) => consensusProtocols.get(name) ?? replica
 
 export const storeSpace: SearchSpace = {
   precedence: 3,
-  /** The protocol, the state machine and the client library of the first store. */
+  /** The protocol, the state machine, the client library and the forwarding of the first store. */
   choose({ scenario, file, text, wanted, upgrade }) {
     const store = scenario.services.find(isStore);
     const algorithm = algorithmNamed(wanted ?? store?.consensus ?? '');
     if (algorithm === undefined) return undefined;
     if (store === undefined) return `${file} has no replicated store, which a hunt of ${wanted} needs`;
-    const { stateMachine, clientLibrary } = store;
+    const { stateMachine, clientLibrary, forwarding } = store;
     return {
       protocol: algorithm.name,
       options: fixedOptions(text, store, algorithm),
       ...(upgrade && { upgrade }),
       ...(stateMachine && { stateMachine }),
       ...(clientLibrary && { clientLibrary }),
+      ...(forwarding && { forwarding }),
     };
   },
   owns: ({ protocol }) => algorithmNamed(protocol) !== undefined,

@@ -56,6 +56,7 @@ export function storeSystem(plan: Plan): PlannedSystem {
     ...(plan.keepers === undefined ? {} : { configuration: KEEPER }),
     ...machineOf(plan),
     ...(plan.clientLibrary === undefined ? {} : { clientLibrary: plan.clientLibrary }),
+    ...(plan.forwarding === undefined ? {} : { forwarding: plan.forwarding }),
     voters: machines(0, plan.voters),
     learners: [],
     spares: machines(plan.voters, servers),

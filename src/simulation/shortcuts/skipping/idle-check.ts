@@ -58,7 +58,7 @@ export function findIdle(simulation: Simulation): IdleCluster | undefined {
   const states: IdleState[] = [];
   for (const service of steadyStatesOf(simulation)) {
     const state = service.idle();
-    if (state === undefined) return undefined;
+    if (state === undefined || service.laggingConnections?.()) return undefined;
     states.push(state);
   }
   const periods = [

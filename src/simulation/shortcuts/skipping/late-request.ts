@@ -20,6 +20,8 @@ import { residualShare, waitsLonger } from './waiting-time.ts';
 export type LateRequests = (servers: Served, demand: MachineDemand, syncMax?: Micros) => number;
 
 const CPU_SHARE = 0.01;
+/** A forwarded request also visits the CPU for its arrival, and for its way to the leader and back. */
+const RELAY_VISITS = 3;
 
 export function createLateRequests(scenario: Scenario): LateRequests {
   const byTimeout = new Map<Micros, DelayBounds>();
@@ -37,8 +39,10 @@ export function createLateRequests(scenario: Scenario): LateRequests {
         message: slowMessage(scenario, servers, demand, CPU_SHARE * timeout),
       }));
       const paths = new RequestPaths(scenario, servers, bounds, { syncs: demand.syncs, syncMax });
+      const relays = servers.forwards ? 1 : 0;
+      const onCpus = (1 + relays) * cpu.request + 2 * (servers.running.length + relays) * cpu.message;
       const chanceOf = ({ delay, cpuVisits }: Path): number =>
-        bounds.exceeds(delay, 1 - cpuVisits * CPU_SHARE) + cpu.request + 2 * servers.running.length * cpu.message;
+        bounds.exceeds(delay, 1 - (cpuVisits + RELAY_VISITS * relays) * CPU_SHARE) + onCpus;
       if (readShare > 0) late += perSecond * readShare * chanceOf(paths.read(caller));
       if (readShare < 1) late += perSecond * (1 - readShare) * chanceOf(paths.write(caller));
     }
@@ -109,7 +113,9 @@ class RequestPaths {
   }
 
   private clientHop({ node, perSecond }: CallingMachine, servers: readonly NodeId[]): DelayBound {
-    return this.message([node], servers, 'stream', perSecond);
+    const { forwards, running } = this.servers;
+    if (!forwards) return this.message([node], servers, 'stream', perSecond);
+    return this.bounds.sum([this.message([node], running, 'stream', perSecond), this.hop(running, servers)]);
   }
 
   /** One message, in either direction, over the worst link between the two groups. */

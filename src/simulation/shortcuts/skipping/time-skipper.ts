@@ -73,7 +73,7 @@ function watchStalls(simulation: Simulation): Stalls {
     settlesIn,
     state() {
       if (settlesIn() > 0 || !isUndisturbed(simulation)) return undefined;
-      const running = services.map((service) => service.stalled?.());
+      const running = services.map((service) => (service.laggingConnections?.() ? undefined : service.stalled?.()));
       return running.includes(undefined) ? undefined : `no quorum of ${running.flat().join()}`;
     },
   };

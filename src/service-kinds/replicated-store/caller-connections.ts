@@ -1,0 +1,102 @@
+/**
+ * Shows the shortcuts whether the connections of a store's callers have followed the state of the store. A connection to a replica that
+ * has crashed can stay open for 15 minutes, and a closed one can take two minutes to open again. The timers behind that must keep running,
+ * and the requests of such a period are no sample of any other.
+ */
+import type { ClientConnections, StoreClient } from '../../algorithms/client-library/client-library.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Cluster } from '../../engine/cluster/cluster.ts';
+import type { ReplicaSet } from './replica-set.ts';
+
+/** Packet loss alone seldom needs more tries. Together they take over a second. */
+const USUAL_RETRANSMISSIONS = 3;
+
+/** What a replica does with a caller's packets. Only `unanswered` ones are retransmitted. */
+type Reaction = 'answered' | 'refused' | 'unanswered' | 'paused';
+
+export class CallerConnections {
+  /** Called when a connection has changed `lag`. */
+  onChange: (() => void) | undefined = undefined;
+  /** The last result of `lag`. */
+  private known = '';
+  /** The latest incarnation of each caller that reports its connections. */
+  private readonly clients = new Map<ProcessId, StoreClient>();
+  private readonly cluster: Cluster;
+  private readonly replicas: ReplicaSet;
+
+  constructor(cluster: Cluster, replicas: ReplicaSet) {
+    this.cluster = cluster;
+    this.replicas = replicas;
+  }
+
+  watch(caller: ProcessId, client: StoreClient): void {
+    if (client.connections !== undefined) this.clients.set(caller, client);
+  }
+
+  /** Names the connections that keep a silent replica or lack a working one. Empty if there are none, so that timers may stand still. */
+  lag(): string {
+    let name = '';
+    let isReconnecting = false;
+    for (const caller of this.clients.keys()) {
+      const { open, closed } = this.connectionsOf(caller) ?? NONE;
+      for (const replica of open) if (this.isStalled(caller, replica)) name += ` ${caller} keeps ${replica}`;
+      if (open.length === 0 && closed.length > 0) name += ` ${caller} has none`;
+      isReconnecting ||= closed.some((replica) => this.isUsable(caller, replica));
+    }
+    this.known = isReconnecting ? `${name} reconnecting` : name;
+    return this.known;
+  }
+
+  /** See `ClientPlan.connectionsChanged`. */
+  changed(): void {
+    const { known, onChange } = this;
+    if (onChange !== undefined && this.lag() !== known) onChange();
+  }
+
+  /** Whether a caller has yet to send anything to a silent replica. The timeout of its connection starts only then. */
+  awaitRequests(): boolean {
+    return [...this.clients.keys()].some((caller) =>
+      this.connectionsOf(caller)?.open.some(
+        (replica) =>
+          this.reactionOf(caller, replica) === 'unanswered' && this.cluster.retransmissions(caller, replica) === 0,
+      ),
+    );
+  }
+
+  /** Names the replicas that callers keep to, where that is not the leader. Latency and load depend on them. */
+  entryPoints(): string {
+    let name = '';
+    for (const caller of this.clients.keys()) {
+      const connections = this.connectionsOf(caller);
+      if (connections?.isSticky) name += ` ${caller} at ${connections.open}`;
+    }
+    return name;
+  }
+
+  private connectionsOf(caller: ProcessId): ClientConnections | undefined {
+    const { cluster } = this;
+    const isRunning = cluster.isRunning(cluster.nodeOf(caller)) && cluster.processAt(caller) !== undefined;
+    return isRunning ? this.clients.get(caller)?.connections?.() : undefined;
+  }
+
+  private isStalled(caller: ProcessId, replica: ProcessId): boolean {
+    const reaction = this.reactionOf(caller, replica);
+    if (reaction === 'unanswered' || reaction === 'paused') return true;
+    return this.cluster.retransmissions(caller, replica) > USUAL_RETRANSMISSIONS;
+  }
+
+  private isUsable(caller: ProcessId, replica: ProcessId): boolean {
+    return this.reactionOf(caller, replica) === 'answered' && this.replicas.takesRequests(this.cluster.nodeOf(replica));
+  }
+
+  private reactionOf(caller: ProcessId, replica: ProcessId): Reaction {
+    const { cluster } = this;
+    const from = cluster.nodeOf(caller);
+    const to = cluster.nodeOf(replica);
+    if (!cluster.hasPower(to) || cluster.isCutOff(from, to) || cluster.isCutOff(to, from)) return 'unanswered';
+    if (cluster.processAt(replica) === undefined) return 'refused';
+    return cluster.isRunning(to) ? 'answered' : 'paused';
+  }
+}
+
+const NONE: ClientConnections = { open: [], closed: [] };
