@@ -15,7 +15,7 @@ const UNDECLARED: Readonly<Record<string, string>> = {
   'control-plane': 'heartbeat',
   detector: 'gossip gossip-reply heartbeat heartbeat-reply',
   files: 'read reply write',
-  group: 'beacon fail-over hand-over heard inquire join leave ping pong position resign shutdown',
+  group: 'beacon fail-over hand-over heard inquire join leave ping pong position resign shutdown stopping',
   log: 'append appended copied copy',
   pool: 'cancel health-check healthy idle load-probe load-report request response unhealthy',
   quorum: 'compare differ exchange found offer ping pong pull read request write written',

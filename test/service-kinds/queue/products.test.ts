@@ -59,6 +59,11 @@ describe("the manual's settings", () => {
     expect(runMetrics(run)['availability.requests']).toBeCloseTo(1 - 30 / 70, 1);
   });
 
+  it('for Kafka lose no request to a follower that is shut down cleanly', () => {
+    const { run } = kafkaUnder('stop: a follower of jobs, for: 20s');
+    expect(runMetrics(run)['availability.requests']).toBe(1);
+  });
+
   it('for SQS hide the messages of a killed consumer until the visibility timeout ends', () => {
     const { run } = runQueue({
       queue: settingsOf('Amazon SQS'),
@@ -68,6 +73,18 @@ describe("the manual's settings", () => {
     });
     // 30 s hidden, and 2 s of work.
     expect(run.queues?.jobs.latency.max).toBeCloseTo(32, 1);
+  });
+
+  it('for RabbitMQ keep the messages of a silent consumer for two to three heartbeat timeouts of 60 s', () => {
+    const { run } = runQueue({
+      queue: settingsOf('RabbitMQ quorum queue'),
+      worker: 'instances: 2, waitTime: 2s, concurrency: 10',
+      users: 'arrivals: {constant: 2/s}',
+      duration: '200s',
+      rest: 'faults: [{crash: worker-2, at: 10s}]',
+    });
+    expect(run.queues?.jobs.latency.max).toBeGreaterThan(2 * 60);
+    expect(run.queues?.jobs.latency.max).toBeLessThan(3 * 60);
   });
 
   it('for RabbitMQ deliver a poison message again 20 times', () => {

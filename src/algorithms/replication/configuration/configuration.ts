@@ -28,7 +28,7 @@ export interface MemberLease {
 export type ConfigurationMessage =
   /** `lease`: the sender wants one. `incarnation` is the sender's. */
   | { readonly kind: 'configuration/get'; readonly lease?: MemberLease; readonly incarnation?: number }
-  /** The leader of that term is stopping in order, and gives its lease up. */
+  /** A member is stopping in order during that term, and gives its lease up. */
   | { readonly kind: 'configuration/release'; readonly term: number }
   /** Takes effect if its epoch is the next one, once the leases of the members that it removes have expired. */
   | { readonly kind: 'configuration/propose'; readonly configuration: StoreConfiguration }

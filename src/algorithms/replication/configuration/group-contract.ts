@@ -31,6 +31,8 @@ export type GroupMessage =
   | { readonly kind: 'group/resign'; readonly term: number }
   /** The leader of that term is stopping in order. A simulated stop takes no time, so the followers add the time of its shutdown. */
   | { readonly kind: 'group/shutdown'; readonly term: number; readonly takes: Micros }
+  /** The sender is a follower or a joining replica that is stopping in order. It cannot repeat this, so it holds in any epoch. */
+  | { readonly kind: 'group/stopping' }
   /** An operator wants the sender to leave. From the first member: it has lost its disk. */
   | { readonly kind: 'group/leave'; readonly epoch: number };
 

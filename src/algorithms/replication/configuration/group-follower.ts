@@ -26,6 +26,15 @@ export function acknowledgeBeacon(group: GroupView, from: ProcessId, beacon: Gro
   group.member.leaderCommitted?.(committed);
 }
 
+/** Before an orderly stop, a follower gives up its member lease and asks to be removed, as in Kafka's controlled shutdown. */
+export function announceStop(group: GroupView): void {
+  const leader = group.first();
+  if (leader === undefined) return;
+  if (group.options.memberLeases)
+    group.send(group.addresses.configurationService, { kind: 'configuration/release', term: group.term() });
+  group.send(leader, { kind: 'group/stopping' });
+}
+
 /** One round of a failover: proposes successors from the replies to the previous round, and asks the other followers again. */
 export function failOver(group: GroupView): void {
   const { state } = group;

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../environment.ts';
 import type { GroupMessageOf } from './group-contract.ts';
 import { EVICTION_SHARE, type GroupView, PATIENT_TIMEOUTS } from './group-view.ts';
 
-/** Sends a round of beacons, and proposes to go on without the members that are silent, lag or want to leave. */
+/** Sends a round of beacons, and proposes to go on without the members that are silent, lag, have stopped or want to leave. */
 export function lead(group: GroupView): void {
   const { state, member } = group;
   const { configuration } = state;
@@ -20,6 +20,7 @@ export function lead(group: GroupView): void {
   const dropped = peers.filter(
     (peer) =>
       state.leavers.has(peer) ||
+      state.stopped.has(peer) ||
       member.lags?.(peer) ||
       Math.min(group.silence(peer), sentAt - watchedSince(peer)) > timeout,
   );
@@ -44,7 +45,8 @@ function silenceMax(group: GroupView): Micros {
 
 /** An acknowledged beacon extends the leader's lease from the time at which the beacon was sent. */
 export function handleHeard(group: GroupView, from: ProcessId, { epoch, sentAt }: GroupMessageOf<'group/heard'>): void {
-  const { heardAt } = group.state;
+  const { heardAt, stopped } = group.state;
+  stopped.delete(from);
   if (epoch === group.epoch()) heardAt.set(from, Math.max(sentAt, heardAt.get(from) ?? sentAt));
   else noteOutdatedReply(group, from);
 }
@@ -55,6 +57,13 @@ export function handleHeard(group: GroupView, from: ProcessId, { epoch, sentAt }
  */
 export function noteOutdatedReply(group: GroupView, from: ProcessId): void {
   if (group.members().includes(from)) group.state.watchedSince.set(from, group.environment.now());
+}
+
+/** Commits may be waiting for the stopped peer, so its removal does not wait for the next heartbeat. */
+export function handleStopping(group: GroupView, from: ProcessId): void {
+  if (!group.leads() || !group.others().includes(from)) return;
+  group.state.stopped.add(from);
+  lead(group);
 }
 
 export function beginTransfer(group: GroupView, transferee: ProcessId): void {

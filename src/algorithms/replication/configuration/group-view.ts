@@ -53,6 +53,8 @@ export interface GroupState {
   readonly proposedSubsets: Map<string, readonly ProcessId[]>;
   /** On the leader: the members that have asked to leave. */
   readonly leavers: Set<ProcessId>;
+  /** On the leader: the peers that have announced an orderly stop, until they are removed or heard again. */
+  readonly stopped: Set<ProcessId>;
   /** On the leader: the target of a leadership transfer. */
   transferee: ProcessId | undefined;
   /** Until then, both sides of a leadership transfer hold client requests back. */
@@ -94,6 +96,7 @@ const initialState = (incarnation: number): GroupState => ({
   passiveUpTo: 0,
   proposedSubsets: new Map(),
   leavers: new Set(),
+  stopped: new Set(),
   transferee: undefined,
   transferUntil: 0,
   beaconAt: 0,

@@ -24,7 +24,14 @@ import type { Environment, Message, ProcessId } from '../../environment.ts';
 import type { StoreConfiguration } from './configuration.ts';
 import type { GroupMessage, GroupMessageOf, GroupOptions, Member } from './group-contract.ts';
 import { acknowledgeBeacon, failOver, follow, handleInquiry, handlePosition } from './group-follower.ts';
-import { beginTransfer, completeTransfer, handleHeard, lead, noteOutdatedReply } from './group-leader.ts';
+import {
+  beginTransfer,
+  completeTransfer,
+  handleHeard,
+  handleStopping,
+  lead,
+  noteOutdatedReply,
+} from './group-leader.ts';
 import { EVICTION_SHARE, type GroupAddresses, GroupView } from './group-view.ts';
 import { extendMemberLease, fetchConfiguration, isRenewalDue, renewalsOf } from './member-lease.ts';
 import { defers, longestPromotion } from './role-change.ts';
@@ -173,6 +180,9 @@ export class ReplicaGroup extends GroupView {
       case 'group/shutdown':
         if (this.obeys(from, message.term)) this.handleShutdown(message.takes);
         return true;
+      case 'group/stopping':
+        handleStopping(this, from);
+        return true;
       case 'group/leave':
         if (message.epoch !== this.epoch()) return true;
         if (this.isFirst()) this.state.leavers.add(from);
@@ -279,6 +289,8 @@ export class ReplicaGroup extends GroupView {
     state.positions = undefined;
     state.inquirers.clear();
     state.leavers.clear();
+    // Only one of several removals takes effect in an epoch, and a stopped member cannot ask again.
+    for (const peer of state.stopped) if (!this.isFirst() || !this.members().includes(peer)) state.stopped.delete(peer);
     if (state.transferee !== undefined && this.isFirst()) {
       this.environment.observe({ type: 'transfer', to: state.transferee, phase: 'aborted' });
     }

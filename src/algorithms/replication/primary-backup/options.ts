@@ -125,9 +125,9 @@ export const primaryBackupOptions = {
   handoverOnStop: {
     type: 'boolean',
     tunable: true,
-    doc: 'a primary that is shut down cleanly gives up its leases, so that the failover starts at once',
+    doc: 'a primary that is shut down cleanly gives up its leases, so that the failover starts at once. A backup that is shut down cleanly is removed at once, so that no write waits for it',
     default: false,
-    source: 'PacificA has no handover; Patroni removes its leader key',
+    source: 'PacificA has no handover; Patroni removes its leader key, and Kafka has controlled.shutdown.enable',
   },
   ...groupOptions,
   ...logOptions,

@@ -16,6 +16,7 @@ import type { Environment, Message, ProcessId } from '../../environment.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
 import { ReplicaGroup } from '../configuration/group.ts';
 import type { Member } from '../configuration/group-contract.ts';
+import { announceStop } from '../configuration/group-follower.ts';
 import { groupGuarantees } from '../configuration/group-guarantees.ts';
 import { resign } from '../configuration/group-leader.ts';
 import { announceShutdown } from '../configuration/role-change.ts';
@@ -99,8 +100,9 @@ function createPrimaryBackup(
     storageFailed: (_, error) => store.fail(error),
     disconnected: (peer) => group.disconnected(peer),
     stopping() {
-      if (readOptions(config.options).handoverOnStop) resign(group);
-      else announceShutdown(group);
+      if (!readOptions(config.options).handoverOnStop) announceShutdown(group);
+      else if (group.isFirst()) resign(group);
+      else announceStop(group);
     },
     pending: () => primary.pending(),
     takeOver: () => group.takeOver(),

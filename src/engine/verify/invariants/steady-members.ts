@@ -50,7 +50,12 @@ function watchEvictions(trace: Pick<Trace, 'subscribe'>, timers: TimerBounds, co
   trace.subscribe('maintenance', allowLeaving);
   trace.subscribe('reconfiguration', allowLeaving);
   trace.subscribe('fault', ({ losesData }) => losesData && allowLeaving());
-  trace.subscribe('node', ({ change }) => change === 'wipe' && allowLeaving());
+  /** A member may also ask when it is stopped, and that message can arrive after its restart. */
+  const stopped = new Set<NodeId>();
+  trace.subscribe('node', ({ node, change }) => {
+    if (change === 'wipe') allowLeaving();
+    else if (change === 'stop') stopped.add(node);
+  });
 
   trace.subscribe('protocol', ({ time, service, process, event }) => {
     if (event.type !== 'membership' || mayLeave) return;
@@ -64,7 +69,7 @@ function watchEvictions(trace: Pick<Trace, 'subscribe'>, timers: TimerBounds, co
     const isOwnDecision = before?.epoch === event.index - 1 && before.leader === process && voters[0] === process;
     for (const [member, since] of before?.joinedAt ?? []) {
       const node = joinedAt.has(member) ? undefined : nodeOfReplica?.(member);
-      if (node === undefined) continue;
+      if (node === undefined || stopped.has(node)) continue;
       const evicted = `${service}: ${context.nodeName(node)} was evicted in epoch ${event.index}`;
       if (isCalm()) {
         const wasDeposed = transferEvictsLeader && leaders.has(member) && !isOwnDecision;
