@@ -46,8 +46,8 @@ export type ProtocolEvent =
    * including a vote for itself. Report it when the promise is sent, by which time it must be durable.
    */
   | { readonly type: 'promise'; readonly term: number; readonly proposer: ProcessId }
-  /** A round of voting ended without a winner and the candidate starts over. */
-  | { readonly type: 'split-vote'; readonly term: number }
+  /** A round of voting ended without a winner and the candidate starts over. `rival`: another candidate, if it knows of one. */
+  | { readonly type: 'split-vote'; readonly term: number; readonly rival?: ProcessId }
   /**
    * Report a configuration when it is appended, truncated or committed, and all that apply at the start of an
    * incarnation.

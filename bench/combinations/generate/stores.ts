@@ -18,10 +18,18 @@ export function addStore(draw: Draw, system: System, name: string, constraints: 
 /** The timeouts are short enough for a short run. Only etcd changes its leader without losing a write or a request. */
 function addProduct(draw: Draw, system: System, name: string, { redundant }: Constraints): Service {
   const etcd = { product: 'etcd', settings: { 'heartbeat-interval': 300, 'election-timeout': 1500 } };
-  const sentinel = { 'down-after-milliseconds': 3000, 'min-replicas-to-write': draw.integer(0, 1) };
+  const sentinel = {
+    'down-after-milliseconds': 3000,
+    'failover-timeout': 4000,
+    'min-replicas-to-write': draw.integer(0, 1),
+  };
   const patroni = { ttl: 12, loop_wait: 3, retry_timeout: 3, synchronous_mode: draw.chance(0.4) };
   const others = [
-    { product: 'redis-sentinel', settings: sentinel, ...draw.maybe(0.3, () => ({ sentinels: 3, sentinelQuorum: 2 })) },
+    {
+      product: 'redis-sentinel',
+      settings: sentinel,
+      ...draw.maybe(0.3, () => ({ sentinels: 3, sentinelQuorum: 2, sentinelFailoverTimeout: '3s' })),
+    },
     { product: 'patroni', settings: { ...patroni, failsafe_mode: draw.chance(0.3) } },
   ];
   return add(draw, system, name, 3, draw.pick(redundant ? [etcd] : [etcd, ...others]), true);

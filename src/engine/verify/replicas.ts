@@ -61,6 +61,8 @@ export function watchReplicas(trace: Pick<Trace, 'subscribe'>): Replicas {
     }
   });
   trace.subscribe('protocol', ({ service, process, node, event }) => {
+    // Sentinels report this too, and are no replicas.
+    if (event.type === 'split-vote') return;
     const replica = getOrCreate(replicas, process, () => createReplica(service, process, node));
     if (event.type === 'role') {
       replica.role = event.role;

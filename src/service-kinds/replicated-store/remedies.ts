@@ -23,6 +23,7 @@ import {
 import { moreMachines, spreadCandidates, twiceTheCores } from '../../simulation/compare/remedies/machines.ts';
 import { sized } from '../../simulation/compare/remedies/sizes.ts';
 import { clientCandidates } from './client-remedies.ts';
+import { withSentinelCandidates } from './split-votes.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 
 type Replicated = BaseSpec & { readonly options: ParameterValues };
@@ -205,7 +206,7 @@ export function moreReplicas(spec: Replicated, replicas: number, context: Remedy
 
 export function storeRemedies(spec: ReplicatedStoreSpec, context: RemedyContext): CandidateList {
   const replicas = spec.voters.length;
-  const own = protocolCandidates(spec, context);
+  const own = withSentinelCandidates(spec, protocolCandidates(spec, context));
   // A single replica has no failover.
   const usable =
     replicas > 1 ? own : own.filter((each) => each && !each.settings?.some(([path]) => path.includes('.options')));

@@ -7,6 +7,7 @@ import type { Consensus } from '../../algorithms/consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';
 import { Sentinel } from '../../algorithms/replication/configuration/sentinel.ts';
+import { FAILOVER_TIMEOUT } from '../../algorithms/replication/configuration/sentinel-election.ts';
 import { readOptions } from '../../algorithms/replication/primary-backup/options.ts';
 import type { SchemeReplica } from '../../algorithms/replication/replication.ts';
 import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
@@ -100,6 +101,12 @@ export class ReplicaSet {
     return index >= 0 && this.cluster.isRunning(this.nodes[index])
       ? (this.cluster.processAt(this.processes[index]) as StoreReplica | SchemeReplica | undefined)
       : undefined;
+  }
+
+  areSentinelsIdle(): boolean {
+    return this.sentinels.every(
+      (process) => (this.cluster.processAt(process) as Sentinel | undefined)?.isIdle() ?? true,
+    );
   }
 
   /** The running replica on this node, if there is one. */
@@ -260,7 +267,8 @@ export class ReplicaSet {
   private addSentinels(configurationService: ProcessId): ProcessId[] {
     const { name, sentinels, options } = this.context.spec;
     if (sentinels === undefined) return [];
-    const plan = { quorum: sentinels.quorum, configurationService, options: readOptions(options) };
+    const { quorum, failoverTimeout = FAILOVER_TIMEOUT } = sentinels;
+    const plan = { quorum, failoverTimeout, configurationService, options: readOptions(options) };
     return sentinels.nodes.map((node) =>
       this.cluster.addProcess({
         name: `${name}/sentinel@${this.nameOf(node)}`,

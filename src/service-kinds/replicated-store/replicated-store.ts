@@ -43,6 +43,8 @@ export interface ReplicatedStore extends StoreClients {
   status(node: NodeId): ConsensusStatus | undefined;
   /** Whether the running replica on that node is quiescent, see `Consensus.quiescence`. */
   quiescence(node: NodeId): Quiescence | undefined;
+  /** False while a Sentinel suspects the leader, or waits before its next failover. */
+  areSentinelsIdle(): boolean;
   /** The process of the replica on that node. Throws a RangeError if it hosts none. */
   processOn(node: NodeId): ProcessId;
   /** Whether the node's replica should run: not before a reconfiguration needs it, nor after it has left. */
@@ -127,6 +129,7 @@ export function installReplicatedStore(
     leader: () => replicas.leader(),
     status: (node) => replicas.on(node)?.status(),
     quiescence: (node) => replicas.on(node)?.quiescence(isAlive),
+    areSentinelsIdle: () => replicas.areSentinelsIdle(),
     processOn: (node) => replicas.processOn(node),
     isStarted: (node) => started.has(node),
     order: operator.order,

@@ -75,7 +75,7 @@ function leadershipOf(cluster: Cluster, store: ReplicatedStore): Leadership | un
   // A Sentinel that is cut off from the leader is about to take it for down.
   const isCutOff = (node: NodeId): boolean =>
     cluster.isRunning(node) && !(cluster.connected(leader, node) && cluster.connected(node, leader));
-  if (store.spec.sentinels?.nodes.some(isCutOff)) return undefined;
+  if (store.spec.sentinels?.nodes.some(isCutOff) || !store.areSentinelsIdle()) return undefined;
   const members: NodeId[] = [];
   for (const node of runningOf(cluster, store)) {
     if (isMember(status.membership, store.processOn(node))) {

@@ -1,5 +1,5 @@
 /** What a store needs in order to serve, by node. Consensus needs a majority of the votes; each replication scheme has its own rule. */
-import { sentinelsNeeded } from '../../algorithms/replication/configuration/sentinel.ts';
+import { sentinelsNeeded } from '../../algorithms/replication/configuration/sentinel-election.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type {
   FailureDomains,

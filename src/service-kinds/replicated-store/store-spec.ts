@@ -67,6 +67,8 @@ export interface SentinelsSpec {
   readonly nodes: readonly NodeId[];
   /** How many of them must take the primary for down. */
   readonly quorum: number;
+  /** Redis's `failover-timeout`. Absent: its default. */
+  readonly failoverTimeout?: Micros;
 }
 
 interface OperationBase {

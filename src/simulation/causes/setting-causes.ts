@@ -18,6 +18,8 @@ export interface SuspectSetting {
   readonly setting: Omit<SettingCause, 'relaxed' | 'confirmation' | 'lowersAvailability' | 'isClose'>;
   /** With the setting relaxed. */
   readonly scenario: Scenario;
+  /** See `RelaxedSetting.actsRarely`. */
+  readonly actsRarely?: true | undefined;
   /** The same change in a larger size, if there is one. */
   larger(): SuspectSetting[];
   /** If it names several keys: the same change without each of them. */
@@ -163,7 +165,8 @@ export class SettingTrials {
     const cause = { ...suspect.setting, relaxed, ...sideEffectOf(run.availability, relaxed.availability) };
     if (relaxed.collapses) return remainingOf(relaxed) <= COLLAPSES_LEFT_MAX ? cause : undefined;
     if (relaxed.lossRatio > 1 - GOOD_PART) return undefined;
-    const effect = this.evidence.effect(wholeRun(run), difference([], [position]), { urgency: URGENCY.suspect });
+    const options = { urgency: URGENCY.suspect, isSuspected: suspect.actsRarely };
+    const effect = this.evidence.effect(wholeRun(run), difference([], [position]), options);
     return stands(effect) ? { ...cause, ...(effect?.verdict === 'close' && { isClose: true }) } : undefined;
   }
 }

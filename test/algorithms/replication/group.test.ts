@@ -6,7 +6,8 @@ import type { GroupOptions, Member } from '../../../src/algorithms/replication/c
 import { resign } from '../../../src/algorithms/replication/configuration/group-leader.ts';
 import { isRenewalDue, renewalsOf } from '../../../src/algorithms/replication/configuration/member-lease.ts';
 import { announceShutdown } from '../../../src/algorithms/replication/configuration/role-change.ts';
-import { Sentinel, sentinelsNeeded } from '../../../src/algorithms/replication/configuration/sentinel.ts';
+import { SENTINEL_TIMER, Sentinel } from '../../../src/algorithms/replication/configuration/sentinel.ts';
+import { sentinelsNeeded } from '../../../src/algorithms/replication/configuration/sentinel-election.ts';
 import { RecordingHost } from '../recording-host.ts';
 import { at, GROUP_TIMES, SERVICE } from './one-replica.ts';
 
@@ -480,6 +481,7 @@ describe('a Sentinel', () => {
     const sentinel = new Sentinel(host.environment, {
       sentinels: [6, 7],
       quorum: 2,
+      failoverTimeout: 10_000,
       configurationService: SERVICE,
       options,
     });
@@ -489,8 +491,13 @@ describe('a Sentinel', () => {
     host.now = 10;
     sentinel.receive(0, message);
     sentinel.disconnected(closed);
-    for (host.now of [downAt - 1, downAt]) sentinel.receive(7, ask);
-    expect(host.take()).toMatchObject([{ isDown: false }, { isDown: true }]);
+    // Without pings it would take itself for paused.
+    for (host.now = 100; host.now < downAt; host.now += 100) sentinel.timeout(SENTINEL_TIMER.ping);
+    for (host.now of [downAt - 1, downAt]) {
+      sentinel.timeout(SENTINEL_TIMER.tick);
+      sentinel.receive(7, ask);
+    }
+    expect(host.take('sentinel/opinion')).toMatchObject([{ isDown: false }, { isDown: true }]);
   });
 
   it('needs more than half of an even number', () => expect(sentinelsNeeded(4, 2)).toBe(3));

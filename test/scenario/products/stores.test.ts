@@ -32,6 +32,7 @@ sentinel monitor cache 10.0.0.1 6379 2\r
 sentinel auth-pass cache ${SECRET}
 SENTINEL Down-After-Milliseconds "cache" 4000
 sentinel monitor jobs 10.0.0.2 6379 2
+sentinel failover-timeout cache 60000
 min-slaves-to-write 1
 `;
 
@@ -43,7 +44,7 @@ min-slaves-to-write 1
   it('reads the chosen master and the directives of the server', () => {
     const { options, sentinels } = store('redis-sentinel', 'settings: {file: conf, master: cache}', FILE);
     expect(options).toMatchObject({ closedTimeout: 4 * S, failureTimeout: 5 * S, minBackups: 1, maxLag: 11 * S });
-    expect(sentinels).toEqual({ nodes: [0, 1, 2], quorum: 2 });
+    expect(sentinels).toEqual({ nodes: [0, 1, 2], quorum: 2, failoverTimeout: 60 * S });
     expect(store('redis-sentinel', 'settings: {file: conf, master: jobs}', FILE).options.closedTimeout).toBe(30 * S);
   });
 

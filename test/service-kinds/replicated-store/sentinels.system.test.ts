@@ -3,7 +3,8 @@ import type { RunResult } from '../../../src/engine/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { downSeconds, problemsOf, runText } from '../../engine/service-runtime/run-text.ts';
-import { estimate, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
+import { causesOf as searchCauses } from '../../simulation/causes/causes-of.ts';
+import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 
 const redis = (keys: string, faults: string, settings = ''): string => `duration: 2min
 services:
@@ -122,6 +123,77 @@ faults:
   });
 });
 
+describe('Sentinels in three regions', () => {
+  const apart = (duration: string, faults: string, settings = ''): string => `duration: ${duration}
+topology:
+  regions: {ra: {zones: [a]}, rb: {zones: [b]}, rc: {zones: [c]}}
+  links: {round-trips: {ra: {rb: 40ms, rc: 40ms}, rb: {rc: 40ms}}}
+services:
+  db: {kind: replicated-store, product: redis-sentinel, instances: 3, settings: {down-after-milliseconds: 5000, ${settings}}}
+clients: {probes: {kind: probe, target: db, from: zone a, every: 2s}}
+faults: [${faults}]`;
+  const KILL = '{kill: leader of db, at: 10s}';
+  const SHORT = 'failover-timeout: 15000';
+  const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
+  const hasSplit = ({ failovers }: RunResult): boolean => failovers[0].splitVotes > 0;
+  let found: number | undefined;
+  const seedOfSplit = (): number => (found ??= seeds(50).find((seed) => hasSplit(runText(apart('30s', KILL), seed)))!);
+
+  it('split their vote after a kill about as often as Redis 7.0.15, and never in one zone', () => {
+    const splits = (text: string): number => seeds(100).filter((seed) => hasSplit(runText(text, seed))).length;
+    // The 95 % interval of 4 in 20 real trials.
+    const share = splits(apart('30s', KILL)) / 100;
+    expect(share).toBeGreaterThan(0.057);
+    expect(share).toBeLessThan(0.437);
+    expect(splits(apart('30s', KILL).replace(/topology:.*(?=services:)/s, 'topology: {zones: [a]}\n'))).toBe(0);
+  });
+
+  it.each([
+    ['', 180],
+    [SHORT, 15],
+  ])('try again after twice the failover timeout with the settings "%s"', (settings, timeout) => {
+    const run = runText(`${apart('7min', KILL, settings)}\nverify: {logs: true}`, seedOfSplit());
+    // 5 s of detection, up to 1 s of random delay, 1 s of promotion, and a few ticks and messages.
+    expect(run.failovers[0].seconds - 2 * timeout).toBeGreaterThan(6);
+    expect(run.failovers[0].seconds - 2 * timeout).toBeLessThan(8.5);
+    expect(run.incidents[0].segments.map(({ cause }) => cause)).toEqual(['leader crash', 'split vote']);
+    expect(run.violations).toEqual([]);
+  });
+
+  it('end a split vote early if one of them restarts, since only its vote is on the disk', () => {
+    const faults = `${KILL}, {kill: db-2, at: 40s, for: 1s}`;
+    const [{ seconds }] = runText(apart('2min', faults), seedOfSplit()).failovers;
+    // It returns 31 s after the kill of the primary, and then needs 5 s to miss it.
+    expect(seconds).toBeGreaterThan(31 + 5);
+    expect(seconds).toBeLessThan(31 + 10);
+  });
+
+  it.each([
+    ['still wait if the primary returns and fails again', '2min', (seconds: number) => seconds > 240],
+    ['have stopped waiting after skipped time', '1d', (seconds: number) => seconds < 10],
+  ])('%s', (_, at, isExpected) => {
+    const faults = `{kill: leader of db, at: 10s, for: 30s}, {crash: leader of db, at: ${at}}`;
+    const { failovers } = runText(apart(at === '1d' ? '25h' : '15min', faults), seedOfSplit());
+    expect(failovers.at(-1)?.seconds).toSatisfy(isExpected);
+  });
+
+  it('have failover-timeout named as the setting behind a split vote', () => {
+    const options = { seed: seedOfSplit(), runs: 4, triesSettings: true };
+    const [first] = searchCauses(apart('7min', KILL), options).findings.settings;
+    expect(first.spelled).toMatchObject({ present: expect.stringContaining('failover-timeout 180000') });
+  });
+
+  it('get enough samples in an estimate to show their split votes', () => {
+    const { scenario } = parse(apart('1y', '{kill: leader of db, every: {exponential: 10d}, for: 2min}', SHORT));
+    const full = seeds(100).map((seed) => runText(apart('100s', KILL, SHORT), seed).failovers[0].seconds);
+    const expected = (36.5 * full.reduce((sum, each) => sum + each)) / full.length;
+    const mean = (1 - (resultOf(pilot(scenario)[0]).summary.availability.time?.mean ?? 0)) * 365 * 86_400;
+    // Without split votes it would be about half.
+    expect(mean / expected).toBeGreaterThan(0.75);
+    expect(mean / expected).toBeLessThan(1.33);
+  });
+});
+
 describe('the key sentinels', () => {
   it.each([
     ['instances: 2', '', 'that needs 2 Sentinels, and 1 would be left'],
@@ -136,9 +208,18 @@ describe('the key sentinels', () => {
     ['instances: 2, sentinels: 0', 'the Sentinels of db'],
     ['instances: 2, sentinels: 100000', 'too many Sentinels'],
     ['instances: 2, sentinels: [web-9]', 'web-9'],
+    ['instances: 3, sentinelFailoverTimeout: 0s', 'too small'],
     ['instances: 2, sentinels: 3, replication: chain', 'db cannot have Sentinels'],
   ])('refuses %s', (keys, message) => {
     expect(problemsOf(redis(keys, ''))[0].message).toContain(message);
+  });
+
+  it('has a failover timeout only with Sentinels', () => {
+    const text = redis('instances: 3, replication: chain, sentinelFailoverTimeout: 1min', '').replace(
+      /product.*?}, /,
+      '',
+    );
+    expect(problemsOf(text)[0].message).toContain('sentinelFailoverTimeout');
   });
 
   it.each(['replicas', '3', 'nodes of web', '[db-2, web-1, web-3]'])('is printed back as %s', (sentinels) => {

@@ -118,7 +118,12 @@ const withSentinels: Replicate = (draw, { nodes, entry }, system) => {
   const sentinels = elsewhere ?? nodes;
   const quorum = draw.maybe(0.5, () => draw.integer(1, sentinels.length));
   const minReplicas = draw.chance(0.3) ? Math.min(1, nodes.length - 1) : 0;
-  const settings = { 'down-after-milliseconds': 3000, 'min-replicas-to-write': minReplicas, quorum };
+  const settings = {
+    'down-after-milliseconds': 3000,
+    'failover-timeout': 2000,
+    'min-replicas-to-write': minReplicas,
+    quorum,
+  };
   Object.assign(entry, { product: 'redis-sentinel', settings, sentinels: elsewhere });
   const needed = Math.max(majorityOf(sentinels.length), quorum ?? 1);
   function fate(away: ReadonlySet<string>): Fate {

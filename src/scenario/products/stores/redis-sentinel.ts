@@ -23,10 +23,18 @@ const PING_PERIOD_MS = 1000;
 const UNLINKED_PERIODS = 10 - 1;
 const DOWN_AFTER = 'down-after-milliseconds';
 const QUORUM = 'quorum';
+const FAILOVER_TIMEOUT = 'failover-timeout';
 const MIN_REPLICAS = 'min-replicas-to-write';
 const MAX_LAG = 'min-replicas-max-lag';
 const SHUTDOWN = 'shutdown-timeout';
 const ON_DISK = 'every replica keeps its acknowledged writes across a restart';
+/** It stands for the election where no Sentinels are simulated. */
+const AGREEMENT: StoreOption = [
+  'agreementDelay',
+  '{uniform: 200ms..400ms}',
+  [],
+  'four steps of a timer that runs at 10 to 20 Hz',
+];
 
 export const redisSentinel: Product = {
   name: 'redis-sentinel',
@@ -45,6 +53,11 @@ export const redisSentinel: Product = {
       doc: 'how many Sentinels must take the primary for down; a majority of them unless it is given',
       scale: scaleCount,
     },
+    [FAILOVER_TIMEOUT]: {
+      doc: 'after a split vote or another failed failover, the Sentinels try again after twice this many milliseconds',
+      default: '180000',
+      scale: scaleCount,
+    },
     [MIN_REPLICAS]: { doc: 'the primary refuses writes with fewer replicas than this', default: '0' },
     [MAX_LAG]: { doc: 'the seconds of silence after which a replica no longer counts', default: '10' },
     [SHUTDOWN]: {
@@ -54,7 +67,6 @@ export const redisSentinel: Product = {
     },
   },
   notModelled: {
-    'failover-timeout': 'every election of a Sentinel succeeds, and one failover does not delay the next',
     'parallel-syncs': 'all replicas follow the new primary at once',
     'master-reboot-down-after-period': 'a primary that returns in time stays primary',
     'replica-priority': 'the most advanced replica is promoted',
@@ -91,7 +103,7 @@ export const redisSentinel: Product = {
       ['failureTimeout', milliseconds(downAfter + ping), [DOWN_AFTER], 'counted from the first PING without a reply'],
       ['closedTimeout', milliseconds(downAfter), [DOWN_AFTER], 'a Sentinel sends a PING as soon as it reconnects'],
       ['keepSilentFor', milliseconds(UNLINKED_PERIODS * downAfter), [DOWN_AFTER], 'ten times, less the detection'],
-      ['agreementDelay', '{uniform: 200ms..400ms}', [], 'four steps of a timer that runs at 10 to 20 Hz'],
+      ...(hasSentinels(scenario) ? [] : [AGREEMENT]),
       ['promotionDelay', '1s', [], 'the agreement triggers an INFO, and only the next one shows the promotion'],
       ['shutdownDelay', waitsOnStop ? '{uniform: 0s..1s}' : '0s', [SHUTDOWN], 'replicas acknowledge once a second'],
       ['demotionDelay', '10s', [], 'the first INFO after a wait of 8 s'],
@@ -109,6 +121,8 @@ function settingsFor(key: string, value: string, present: PresentSettings): Sett
       const downAfter = Math.max(timeout - PING_PERIOD_MS, (2 * timeout) / 3);
       return { [DOWN_AFTER]: Number(downAfter.toPrecision(2)) };
     }
+    case 'sentinelFailoverTimeout':
+      return { [FAILOVER_TIMEOUT]: wholeUnits(value, MILLISECOND) };
     case 'options.selfFencing':
       return { [MIN_REPLICAS]: Math.max(1, Number(present[MIN_REPLICAS])), [MAX_LAG]: 1 };
     case 'options.minBackups':
@@ -118,15 +132,21 @@ function settingsFor(key: string, value: string, present: PresentSettings): Sett
   }
 }
 
+const hasSentinels = (scenario: WrittenService): boolean => scenario.written('configuration') === undefined;
+
 function sentinelKeys(settings: ProductSettings, scenario: WrittenService): ExpandedKey[] {
-  const hasQuorum = settings.has(QUORUM);
-  if (scenario.written('configuration') !== undefined) {
-    if (hasQuorum) settings.notModelled(QUORUM, 'the store under configuration stands for the Sentinels');
+  if (!hasSentinels(scenario)) {
+    for (const name of [QUORUM, FAILOVER_TIMEOUT])
+      if (settings.has(name)) settings.notModelled(name, 'the store under configuration stands for the Sentinels');
     return [];
   }
-  const placed = { key: 'sentinels', value: 'replicas', from: [], note: 'a Sentinel on each machine of Redis' };
-  if (!hasQuorum) return [placed];
-  return [placed, { key: 'sentinelQuorum', value: String(wholeNumber(settings, QUORUM, 1)), from: [QUORUM] }];
+  const failoverTimeout = milliseconds(wholeNumber(settings, FAILOVER_TIMEOUT, 1));
+  const keys = [
+    { key: 'sentinels', value: 'replicas', from: [], note: 'a Sentinel on each machine of Redis' },
+    { key: 'sentinelFailoverTimeout', value: failoverTimeout, from: [FAILOVER_TIMEOUT] },
+  ];
+  if (!settings.has(QUORUM)) return keys;
+  return [...keys, { key: 'sentinelQuorum', value: String(wholeNumber(settings, QUORUM, 1)), from: [QUORUM] }];
 }
 
 /** A file with none of these and none of the declared settings belongs to another program. */

@@ -10,7 +10,7 @@ import { type Mapping, mapping, same, unlessEmpty } from '../../../scenario/prin
 import type { PrintContext } from '../../../scenario/service-format.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../store-spec.ts';
 import { defaultForwardingTimeout } from './compile-forwarding.ts';
-import { printSentinels } from './sentinels.ts';
+import { printFailoverTimeout, printSentinels } from './sentinels.ts';
 import { operationShape, storeRecord } from './store-shape.ts';
 
 const printOperation = (operation: ServiceOperation, servers: readonly NodePlan[]): Mapping => {
@@ -62,6 +62,7 @@ export const printStore = (
         [printsNodes ? 'nodes' : 'voters', same(voters, others) ? undefined : nodeList(voters, servers)],
         ['sentinels', printSentinels(service, servers)],
         ['sentinelQuorum', sentinels && String(sentinels.quorum)],
+        ['sentinelFailoverTimeout', printFailoverTimeout(service)],
         ['learners', list(learners)],
         ['spares', list(spares)],
       ]),

@@ -1,6 +1,6 @@
 /** The key `sentinels` of a replicated store: `replicas`, a number of nodes of their own, or any other nodes. */
 
-import { sentinelsNeeded } from '../../../algorithms/replication/configuration/sentinel.ts';
+import { sentinelsNeeded } from '../../../algorithms/replication/configuration/sentinel-election.ts';
 import { primaryBackup } from '../../../algorithms/replication/primary-backup/primary-backup.ts';
 import type { NodePlan } from '../../../engine/cluster/topology.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
@@ -8,6 +8,7 @@ import type { DraftOf, ServiceContext } from '../../../scenario/compile/service-
 import { selectNodes } from '../../../scenario/compile/topology-index.ts';
 import { messages } from '../../../scenario/messages.ts';
 import { nodeList } from '../../../scenario/print/node-list.ts';
+import { printQuantity } from '../../../scenario/print/print-quantity.ts';
 import { same } from '../../../scenario/print/yaml-layout.ts';
 import type { ReplicatedStoreSpec, SentinelsSpec } from '../store-spec.ts';
 import { storeMessages } from './messages.ts';
@@ -34,11 +35,11 @@ export function compileSentinels(
   voters: readonly NodeId[],
   { places, reporter }: ServiceContext,
 ): SentinelsSpec | undefined {
-  const { sentinels, sentinelQuorum } = draft;
+  const { sentinels, sentinelQuorum, sentinelFailoverTimeout } = draft;
   if (sentinels === undefined) {
-    return (
-      sentinelQuorum && reporter.report(sentinelQuorum.node, storeMessages.onlyBeside('sentinelQuorum', 'sentinels'))
-    );
+    for (const [key, value] of Object.entries({ sentinelQuorum, sentinelFailoverTimeout }))
+      if (value !== undefined) reporter.report(value.node, storeMessages.onlyBeside(key, 'sentinels'));
+    return undefined;
   }
   if (draft.consensus !== primaryBackup.name || draft.configuration !== undefined)
     return reporter.report(sentinels.node, storeMessages.takesNoSentinels(name));
@@ -59,7 +60,7 @@ export function compileSentinels(
   const left = nodes.length - Number(voters.some((voter) => nodes.includes(voter)));
   if (voters.length > 1 && left < needed)
     reporter.warn((sentinelQuorum ?? sentinels).node, storeMessages.tooFewSentinels(name, nodes.length, needed));
-  return { nodes, quorum };
+  return { nodes, quorum, ...(sentinelFailoverTimeout && { failoverTimeout: sentinelFailoverTimeout.value }) };
 }
 
 export function printSentinels({ name, voters, sentinels }: ReplicatedStoreSpec, servers: readonly NodePlan[]) {
@@ -68,3 +69,6 @@ export function printSentinels({ name, voters, sentinels }: ReplicatedStoreSpec,
   if (same(nodes, voters)) return WITH_REPLICAS;
   return servers[nodes[0]].owner === ownerOf(name) ? String(nodes.length) : nodeList(nodes, servers);
 }
+
+export const printFailoverTimeout = ({ sentinels }: ReplicatedStoreSpec): string | undefined =>
+  sentinels?.failoverTimeout === undefined ? undefined : printQuantity('duration', sentinels.failoverTimeout);

@@ -169,6 +169,10 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       located(quantity('integer', { min: 1 })),
       'how many Sentinels must take the primary for down; a failover also needs the votes of a majority of all Sentinels (default: a majority)',
     ),
+    sentinelFailoverTimeout: optional(
+      located(quantity('duration', { min: 1 })),
+      'a Sentinel that has voted starts no failover of the same primary for twice this time, so a split vote costs that much. It also limits an election, which otherwise lasts up to 10 s (default: 3min, as failover-timeout in Redis 7)',
+    ),
     stateMachine: optional(
       algorithmShape('state machine', vocabulary.stateMachines),
       'the state machine that applies the log and keeps the client sessions (default: key-value)',

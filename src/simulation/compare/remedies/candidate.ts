@@ -47,6 +47,8 @@ export interface RelaxedSetting {
   readonly defaults?: Readonly<Record<string, string | number | boolean>>;
   /** The paths of the keys to name. Default: those of `defaults`, or else all that the candidate sets. */
   readonly keys?: readonly string[];
+  /** It acts only after an event that most runs lack, such as a split vote. Other seeds then cannot refute its effect. */
+  readonly actsRarely?: true;
 }
 
 export interface RemedyContext {

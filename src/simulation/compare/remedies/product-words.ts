@@ -121,6 +121,6 @@ export function candidateForProducts(subject: RemedySubject, candidate: RemedyCa
     ...own,
     companion: companion && settings && { ...companion, settings },
     size: size && { ...size, at: (value) => inWordsOfProducts(subject, size.at(value)) },
-    relaxes: isRenamed && relaxes ? { activity: relaxes.activity } : relaxes,
+    relaxes: isRenamed && relaxes ? { activity: relaxes.activity, actsRarely: relaxes.actsRarely } : relaxes,
   };
 }

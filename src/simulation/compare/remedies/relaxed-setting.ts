@@ -86,6 +86,7 @@ function compileSuspect(subject: RemedySubject, change: Change | undefined, keys
     {
       setting: describe(subject, { ...change, settings }, present),
       scenario: { ...changed, runs, seed, fastForward },
+      actsRarely: change.relaxes?.actsRarely,
       larger: () => compileSuspect(subject, enlarged(change, SIZE_FACTORS.further), keys),
       narrower: () => (named.length > 1 ? named.toReversed().flatMap(without) : []),
     },

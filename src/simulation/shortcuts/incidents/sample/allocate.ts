@@ -8,6 +8,7 @@ import type { Estimation, Stratum } from '../summarize/estimation.ts';
 import { meanVariance } from '../summarize/spread.ts';
 import { statedLoss, steadyRequests, undrawnSeconds, unseenShare } from '../summarize/unseen-losses.ts';
 import { meanOf, sumOf } from '../sums.ts';
+import { rareFailoverSizes } from './rare-failovers.ts';
 import { lossOfClient } from './sample-amounts.ts';
 import { smallUpTo } from './small-samples.ts';
 
@@ -117,6 +118,7 @@ export function pilotSizes({ data, scenario }: Estimation): SampleSizes {
           busy >= STRAINED.utilization && usual.every((each) => busy > each.outcome.utilization[service].busy),
       ),
     );
+  const forRare = rareFailoverSizes(incidents, scenario);
   return new Map(
     incidents.map((stratum) => {
       const peers = incidents.filter(({ sort }) => sort === stratum.sort);
@@ -131,7 +133,8 @@ export function pilotSizes({ data, scenario }: Estimation): SampleSizes {
           : isOnce
             ? 1
             : PILOT.usual;
-      return [stratum.key, Math.max(shareOf(size, stratum, peers), isStrained(stratum) ? STRAINED.samples : 1)];
+      const least = Math.max(forRare.get(stratum.key) ?? 1, isStrained(stratum) ? STRAINED.samples : 1);
+      return [stratum.key, Math.max(shareOf(size, stratum, peers), least)];
     }),
   );
 }
