@@ -41,6 +41,8 @@ interface OpenWindow {
   readonly start: Micros;
   readonly end: Micros;
   readonly regime: string;
+  /** Why a service needed its requests simulated at the start. Their failures are not those of the regime. */
+  readonly needed: string | undefined;
   readonly backlogs: readonly number[];
   readonly counts: ReturnType<ChangeWatch['counts']>;
   readonly failedOrOverdue: number;
@@ -121,6 +123,7 @@ export class WindowSampler {
       start,
       end,
       regime,
+      needed: participants.needsRequests(),
       backlogs: participants.backlogs(),
       counts: changes.counts(),
       failedOrOverdue: changes.failedOrOverdue(),
@@ -145,7 +148,7 @@ export class WindowSampler {
     const { participants, counter, changes, offered, store } = this.parts;
     const { start, end, regime, oversampled } = open;
     if (changes.steadyFrom > start || this.regimeAt(start) !== regime) return { reason: reasons.disturbance };
-    const needed = participants.needsRequests();
+    const needed = participants.needsRequests() ?? open.needed;
     if (needed !== undefined) return { reason: needed };
     const window: SampledWindow = {
       seconds: toSeconds(end - start),
