@@ -70,7 +70,7 @@ export const sharedConnectionField = knownAs(
   'http2 multiplex multiplexing pipelining',
   optionalPart(
     asChoice(sharedConnectionShape),
-    'all requests of a caller to a server share one TCP connection, as with HTTP/2 or gRPC, so a lost packet delays the requests behind it. `persistentConnections` implies it (default: each request in flight has its own connection, as with HTTP/1.1)',
+    'all requests of a caller to a server share one TCP connection, as with HTTP/2 or gRPC, so a lost packet delays the requests behind it. A caller of a pool chooses only among the servers to which it is connected, unless it has `persistentConnections`, which are always shared (default: each request in flight has its own connection, as with HTTP/1.1)',
   ),
 );
 

@@ -3,6 +3,7 @@
 import { hedgePolicies } from '../../algorithms/hedging/registry.ts';
 import { budgetWindow } from '../../algorithms/retry/budgets.ts';
 import type { CallPolicy, CircuitBreakerSpec, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
+import { CONNECTION_BACKOFF_MAX } from '../../algorithms/retry/connection-backoff.ts';
 import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import { declareSettings, NO_MEMORY, type SettingsTable } from '../../engine/service-runtime/declared-settings.ts';
@@ -34,7 +35,8 @@ export const policySettings: SettingsTable<CallPolicy> = {
   // What connections remember depends on all callers of a service, so `service-settings.ts` declares it with the service.
   connections: { memory: 0, neverIdle: (_, __, { name }) => obstacles.limitedCall(name) },
   persistentConnections: NO_MEMORY,
-  sharedConnection: NO_MEMORY,
+  // A caller that backs off leaves out a server that works again, which need not lose a request.
+  sharedConnection: { memory: () => CONNECTION_BACKOFF_MAX },
 };
 
 export const callSettings = declareSettings<CallSpec>({

@@ -93,6 +93,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
     },
     ended() {
       installed.living = undefined;
+      place.pool().connections?.delete(installed.process);
       place.pool().inTransit.removeAll(installed.process);
     },
   });

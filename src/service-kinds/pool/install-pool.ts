@@ -255,6 +255,7 @@ function callerView(
     },
     balancerCount: balancerZones.length,
     balancerShare: sharesOf(balancerZones),
+    connections: new Map(),
     callRecords: callRecordsOf(kernel),
     checkRecord: spec.routing.healthChecks?.skipsReady === 'if reliable' ? new CheckRecord() : undefined,
     addCaller(process) {

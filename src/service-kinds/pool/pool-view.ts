@@ -48,6 +48,14 @@ export interface PoolDiagnosis {
   unsent(symptom: Symptom, from: ProcessId, suspect: CallFailure | undefined): CallFailure;
 }
 
+/** The shared connections of one caller. See `caller/connected-servers.ts`. */
+export interface ReconnectingCaller {
+  /** Whether its timers are running, to reconnect to a server. */
+  isReconnecting(): boolean;
+  /** Whether it leaves out a server that would take a connection now. */
+  isBehind(): boolean;
+}
+
 export interface PoolView {
   readonly name: string;
   readonly spec: PoolSpec;
@@ -58,6 +66,8 @@ export interface PoolView {
   readonly cache?: PoolCache;
   /** Absent: failed calls carry no evidence. */
   readonly diagnosis?: PoolDiagnosis;
+  /** By running caller, for the fast-forward. */
+  readonly connections?: Map<ProcessId, ReconnectingCaller>;
   readonly callRecords: CallRecords;
   readonly inTransit: RequestsInTransit;
   /** Present if health checks may stop asking the ready servers. */

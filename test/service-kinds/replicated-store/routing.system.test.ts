@@ -1,14 +1,9 @@
 /** Stores that are called through a DNS name or a load balancer. */
 import { describe, expect, it } from 'vitest';
-import { lookUpMetric } from '../../../src/engine/measure/metrics.ts';
 import { memoryOf } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { PoolSpec } from '../../../src/service-kinds/pool/pool.ts';
-import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
-import { chooseMethod } from '../../../src/simulation/shortcuts/choose-method.ts';
-import { followPlan, planEstimates } from '../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
-import type { Estimation } from '../../../src/simulation/shortcuts/incidents/summarize/estimation.ts';
-import { measure } from '../../engine/service-runtime/calls/measure-text.ts';
+import { estimatedLostShare, measure } from '../../engine/service-runtime/calls/measure-text.ts';
 import { compiled, messagesOf } from '../../scenario/describe-system.ts';
 
 const FAST = 'heartbeatInterval: 200ms, failureTimeout: 2s';
@@ -19,17 +14,12 @@ const lostSeconds = (text: string, seconds: number, seed = 1): number =>
 
 /** The estimated seconds that each of the 52 failovers of a year loses. The store itself needs about 6 s. */
 function estimatedPerFailover(front: string): number {
-  const scenario = compiled(`duration: 1y
+  const share = estimatedLostShare(`duration: 1y
 runs: 1
 services: {front: {${front}}, ${DB}}
 clients: {users: {target: front, arrivals: {poisson: 2/s}, timeout: 1s, retry: none}}
 faults: [{crash: leader of db, every: 7d, for: 5min}]`);
-  expect(chooseMethod(scenario).name).toBe('incidents');
-  const [estimation] = followPlan(
-    planEstimates([scenario], { precision: 0.1, samplesMax: 20 }),
-  ) as readonly Estimation[];
-  const { summary } = assembleEstimate(estimation, 0.1, { version: '0', interrupted: false, text: '', overrides: [] });
-  return ((1 - lookUpMetric(summary, 'availability.requests')!) * 365 * 86_400) / 52;
+  return (share * 365 * 86_400) / 52;
 }
 
 it.each([

@@ -7,6 +7,7 @@ export const fastForwardMessages = {
   startUpWork: (service: string) => `a server of ${service} was using CPU time for its start`,
   slowChecks: (service: string) => `the calls of the health checks of ${service} were close to their timeout`,
   ejecting: (service: string) => `callers of ${service} were reacting to a change with ejections or circuit breakers`,
+  reconnecting: (service: string) => `a caller had yet to reconnect to a server of ${service}`,
   warmingCache: (service: string) => `the cache of ${service} was filling up, or settling after a change`,
   failingFills: (service: string) => `the origin of the cache of ${service} was failing`,
   staleForEver: (service: string) => `the cache of ${service} serves stale entries that have no TTL`,

@@ -8,7 +8,11 @@
 export const UNLISTED = 1;
 export const UNHEALTHY = 2;
 export const EJECTED = 4;
-type Reason = typeof UNLISTED | typeof UNHEALTHY | typeof EJECTED;
+export const DISCONNECTED = 8;
+type Reason = typeof UNLISTED | typeof UNHEALTHY | typeof EJECTED | typeof DISCONNECTED;
+
+/** A panic overrides the other reasons. */
+const UNUSABLE = UNLISTED | DISCONNECTED;
 
 export interface Availability {
   /** By server: a sum of reasons. */
@@ -44,4 +48,4 @@ export function setReason(availability: Availability, server: number, reason: Re
 }
 
 export const mayGetRequests = ({ panicking, reasons }: Availability, server: number): boolean =>
-  reasons[server] === 0 || (panicking && (reasons[server] & UNLISTED) === 0);
+  reasons[server] === 0 || (panicking && (reasons[server] & UNUSABLE) === 0);

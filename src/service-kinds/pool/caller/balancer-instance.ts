@@ -31,6 +31,7 @@ import type { PoolView, ServerPlace } from '../pool-view.ts';
 import {
   type Availability,
   createAvailability,
+  DISCONNECTED,
   EJECTED,
   has,
   mayGetRequests,
@@ -40,6 +41,7 @@ import {
 } from './availability.ts';
 import { type BackendList, createBackendList, hearOf, refreshList } from './backend-list.ts';
 import type { CallerObserver, CallerPlan } from './caller-plan.ts';
+import { ConnectedServers, followsConnections } from './connected-servers.ts';
 import { createEjector, type Ejector } from './ejector.ts';
 import { awaken, createLoadView, isAwake, type LoadView, loadOf, poll, takeReports } from './load-view.ts';
 import type { PoolOutcome } from './pool-call.ts';
@@ -53,8 +55,9 @@ const POLL = 0;
 const CHECK = 1;
 const JUDGE_CHECKS = 2;
 const RETURN = 3;
+const RECONNECT = 4;
 /** Health checks with a schedule for each server use further timers, from this one on. */
-export const INSTANCE_TIMERS = 4;
+export const INSTANCE_TIMERS = 5;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /**
@@ -76,6 +79,8 @@ export class BalancerInstance {
   readonly serverOf: (process: ProcessId) => number;
   /** It uses the timers below this one. */
   readonly timers: number;
+  /** Undefined if the state of its connections does not matter to the balancer. */
+  readonly connected: ConnectedServers | undefined;
   private readonly environment: Environment<Message, unknown>;
   private readonly observer: CallerObserver;
   private readonly onUnhealthy: ((server: number) => void) | undefined;
@@ -122,6 +127,9 @@ export class BalancerInstance {
     this.checkPhase = plan.random.phase();
     this.list = createBackendList(pool, routing.discovery, environment.now());
     this.availability = createAvailability(servers, routing.panicThreshold);
+    this.connected = followsConnections(plan)
+      ? new ConnectedServers(environment, plan, this.availability, RECONNECT)
+      : undefined;
     this.view = createLoadView(pool, routing.view, plan.reachable);
     this.checks = healthChecks && createHealthChecks(healthChecks, servers, firstId(environment));
     this.serverChecks =
@@ -154,7 +162,9 @@ export class BalancerInstance {
     this.excepted = except;
     const position = this.balancer.pick(request);
     this.excepted = -1;
-    return position < 0 ? -1 : (this.list.servers[position] ?? this.refusePick(position));
+    if (position < 0) return -1;
+    const server = this.list.servers[position] ?? this.refusePick(position);
+    return this.connected?.confirm(server) === false ? this.choose(request, except, now) : server;
   }
 
   /** Like `choose`, among the servers that are not in `tried`. */
@@ -168,6 +178,11 @@ export class BalancerInstance {
   isListed(server: number): boolean {
     this.refresh(this.environment.now());
     return this.list.positions[server] >= 0;
+  }
+
+  /** Whether a request can be sent to the server, however healthy it is. */
+  isUsable(server: number): boolean {
+    return this.isListed(server) && !has(this.availability, server, DISCONNECTED);
   }
 
   /** A request is about to be sent; answers its `departures`. */
@@ -239,9 +254,16 @@ export class BalancerInstance {
       this.expectsNews = true;
       environment.setTimer(POLL, view.poll);
     } else if (timer === RETURN) this.takeBack(environment.now());
+    else if (timer === RECONNECT) this.reconnect(environment.now());
     else if (timer >= INSTANCE_TIMERS) this.serverChecks?.timeout(timer);
     else if (healthChecks && timer === CHECK) this.startChecks(healthChecks);
     else if (healthChecks && timer === JUDGE_CHECKS) this.judgeChecks(healthChecks);
+  }
+
+  /** A caller without requests has not looked at its list. */
+  private reconnect(now: Micros): void {
+    this.refresh(now);
+    this.connected?.timeout();
   }
 
   private checkEach(checks: HealthChecks, { connect }: CallerPlan): ServerChecks {
@@ -313,7 +335,7 @@ export class BalancerInstance {
       if (listed !== has(this.availability, server, UNLISTED)) continue;
       setReason(this.availability, server, UNLISTED, !listed);
       if (!listed) this.forget(server);
-      else if (now !== undefined) this.slowStart?.joined(server, now);
+      else this.join(server, now);
     }
     if (this.slowStart && now !== undefined) this.weighAnew(now);
     else this.balancer.update(this.list.backends);
@@ -325,8 +347,14 @@ export class BalancerInstance {
     this.scheduleReturn(now);
   }
 
+  private join(server: number, now: Micros | undefined): void {
+    this.connected?.connect(server);
+    if (now !== undefined) this.slowStart?.joined(server, now);
+  }
+
   private forget(server: number): void {
     this.onUnlisted?.(server);
+    this.connected?.close(server);
     if (this.checks) forgetChecks(this.checks, server);
     this.ejector?.forget(server);
     if (has(this.availability, server, UNHEALTHY)) this.allow(server, UNHEALTHY);
@@ -379,8 +407,10 @@ export class BalancerInstance {
   private check(server: number, passed: boolean): void {
     if (!this.checks) return;
     const hasChanged = countCheck(this.checks, server, passed);
-    if (hasChanged && passed) this.allow(server, UNHEALTHY);
-    else if (hasChanged) {
+    if (hasChanged && passed) {
+      this.allow(server, UNHEALTHY);
+      if (has(this.availability, server, DISCONNECTED)) this.connected?.connect(server);
+    } else if (hasChanged) {
       this.forbid(server, UNHEALTHY);
       this.onUnhealthy?.(server);
     }

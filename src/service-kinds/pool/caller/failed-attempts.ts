@@ -4,6 +4,7 @@ import { type Micros, SECOND } from '../../../core/time.ts';
 import type { CallFailure } from '../../../engine/kernel/observations/call-failure.ts';
 import type { ServerFailure } from '../pool-messages.ts';
 import type { PoolView } from '../pool-view.ts';
+import type { ConnectedServers } from './connected-servers.ts';
 import { type Attempt, type CallHandle, hedgeOf, type InFlightCalls } from './in-flight-calls.ts';
 import type { PoolOutcome } from './pool-call.ts';
 
@@ -11,16 +12,18 @@ export class FailedAttempts {
   private readonly pool: PoolView;
   private readonly flights: InFlightCalls;
   private readonly self: ProcessId;
+  private readonly connected: ConnectedServers | undefined;
   /** The latest failed attempt in each record. `call` tells whether it belongs to the call that has the record now. */
   private readonly byFlight = new Map<CallHandle, { readonly call: number; readonly failure: CallFailure }>();
   /** The latest of all: what has probably opened the circuit breaker or had the servers ejected. */
   private latest: CallFailure | undefined = undefined;
   private oldest: { readonly time: Micros; readonly failure: CallFailure | undefined } | undefined = undefined;
 
-  constructor(pool: PoolView, flights: InFlightCalls, self: ProcessId) {
+  constructor(pool: PoolView, flights: InFlightCalls, self: ProcessId, connected: ConnectedServers | undefined) {
     this.pool = pool;
     this.flights = flights;
     this.self = self;
+    this.connected = connected;
   }
 
   /** To be called while the attempt is still in flight. `now` is on the caller's clock. */
@@ -37,7 +40,9 @@ export class FailedAttempts {
     if (outcome !== 'no-backend' && outcome !== 'breaker-open') return earlier;
     const suspect = earlier ?? (outcome === 'breaker-open' && isClosed ? this.ofOldest(now) : undefined) ?? this.latest;
     const symptom = outcome === 'no-backend' ? 'no-instance' : outcome;
-    return this.pool.diagnosis?.unsent(symptom, this.self, suspect);
+    const failure = this.pool.diagnosis?.unsent(symptom, this.self, suspect);
+    const failedTry = outcome === 'no-backend' ? this.connected?.evidence() : undefined;
+    return failure && failedTry ? { ...failure, suspect: failedTry } : failure;
   }
 
   /** Why a call has no answer yet. */

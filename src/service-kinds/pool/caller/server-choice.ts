@@ -66,11 +66,13 @@ export class ServerChoice {
   /** A request of the call has failed at `server`. */
   failed(flight: CallHandle, server: number, condition: RetryCondition): void {
     this.persistent?.all.failed(this.persistent.byCall.get(flight)!, condition);
+    if (condition === 'refused') this.instance.connected?.broken(server);
     this.flights.fields.failedServer[flight] = server;
     this.tried?.set(flight, [...(this.tried.get(flight) ?? []), server]);
   }
 
   disconnected(server: number): void {
+    this.instance.connected?.broken(server);
     this.persistent?.all.closeAllTo(server);
     this.persistent?.toCanary.closeAllTo(server);
   }
@@ -124,7 +126,7 @@ export class ServerChoice {
   private chooseAgain(flight: CallHandle, failed: number, request: BalancedRequest, now: Micros): number {
     const { instance } = this;
     if (this.tried !== undefined) return instance.chooseUntried(request, this.tried.get(flight) ?? [], now);
-    if (this.retriesSameServer && instance.isListed(failed)) return failed;
+    if (this.retriesSameServer && instance.isUsable(failed)) return failed;
     const other = instance.choose(request, failed, now);
     return other < 0 ? instance.choose(request, -1, now) : other;
   }

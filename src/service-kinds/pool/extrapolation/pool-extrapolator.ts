@@ -18,6 +18,7 @@ import { EjectionWatch } from '../../../engine/service-runtime/extrapolation/wat
 import { longestReaction } from '../../../engine/service-runtime/health-checks/health-checks.ts';
 import type { Pool } from '../install-pool.ts';
 import type { PoolLedger } from '../pool-ledger.ts';
+import type { ReconnectingCaller } from '../pool-view.ts';
 import type { AnalysisFeed } from '../releases/analysis-feed.ts';
 import { isGuided } from '../releases/release.ts';
 import type { ServerJobs } from '../server-job.ts';
@@ -100,8 +101,10 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
       return listed ? living === undefined && avoided.has(node) : living === undefined || intent === 'abandoned';
     });
   }
+  const connections = (): ReconnectingCaller[] => [...(pool.connections?.values() ?? [])];
   const isSettled = (): boolean =>
     context.kernel.now >= ejections.timersUntil &&
+    !connections().some((caller) => caller.isReconnecting()) &&
     regime.nextChange === Number.POSITIVE_INFINITY &&
     table.slots.every(({ end, living }) => end === 0 && (living === undefined || living.state === 'ready'));
 
@@ -115,6 +118,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     sampleSize: () => REQUESTS_PER_SERVER * regime.layout.machines.length,
     needsRequests() {
       if (ejections.needsRequests()) return fastForwardMessages.ejecting(spec.name);
+      if (connections().some((caller) => caller.isBehind())) return fastForwardMessages.reconnecting(spec.name);
       const isStarting = spec.startUp.cpu && table.slots.some(({ living }) => living?.startUp.workLeft);
       return isStarting ? fastForwardMessages.startUpWork(spec.name) : undefined;
     },

@@ -33,7 +33,7 @@ interface Case {
 
 const SERVERS_MAX = 6;
 const MS = 1000;
-const INSTANCE_TIMERS = 4;
+const INSTANCE_TIMERS = 5;
 const HEDGE_BURST = 10;
 /** So many retries whatever was sent, in runs that are shorter than its `ttl`. */
 const RETRY_RESERVE = 10;
