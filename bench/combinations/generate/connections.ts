@@ -36,6 +36,7 @@ export function addConnections(draw: Draw, system: System, { harsh, redundant }:
       const isRouted = isRoutable(target) && draw.chance(0.6);
       if (isRouted)
         Object.assign(call, draw.pick([{ dns: { ttl: '3s', delay: '1s' } }, { proxy: { healthChecks: CHECKS } }]));
+      if (isRouted) poolHandshakes(draw, call, harsh === true);
       if (isRouted || keepsConnections(target)) call.persistentConnections = persistence(call);
     }
   }
@@ -46,6 +47,12 @@ export function addConnections(draw: Draw, system: System, { harsh, redundant }:
   const store = system.services.find((service) => service.name === 'db' && isRoutable(service));
   if (store !== undefined && draw.chance(0.4) && !hasPermissions(system))
     addStoreProxy(draw, system, store, persistence({}));
+}
+
+/** Without a `connectTimeout`, handshakes can fill the pool for longer than the recovery that most properties allow. */
+function poolHandshakes(draw: Draw, call: Mapping, mayLast: boolean): void {
+  call.maxConnections ??= draw.maybe(0.5, () => 5);
+  if (call.maxConnections !== undefined && (!mayLast || draw.chance(0.5))) call.connectTimeout ??= '3s';
 }
 
 /** `mayLast`: a connection may back off for minutes, which rules out the shortcuts and outlasts the recovery that most properties allow. */

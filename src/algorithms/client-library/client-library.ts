@@ -14,6 +14,7 @@ import type { EntryPoints } from '../replication/replication.ts';
 import type { PolicyRecorder } from '../request-policy.ts';
 import type { ConnectionAttempt, RetryCondition, RetrySpec, SharedConnectionSpec } from '../retry/call-policy.ts';
 import type { Handshake } from '../retry/handshake.ts';
+import type { PooledConnection } from '../retry/pooled-connection.ts';
 import type { Retrier } from '../retry/retry-policy.ts';
 import type { Value } from '../state-machine/key-value-command.ts';
 
@@ -40,6 +41,8 @@ export type OperationName = 'read' | 'write' | 'cas' | 'append' | 'delete';
 
 /** The caller's requirements for one operation. The client chooses any value that is absent. */
 export interface Demand {
+  /** For the `route`: the operation's place in a bounded connection pool. */
+  readonly place?: PooledConnection | undefined;
   /** The value to write or append. Absent: the client generates a unique value. */
   readonly value?: number | string;
   /** The size of that value, in place of `ClientPlan.valueBytes`. For a read: the least size of the value in the answer. */
@@ -96,8 +99,8 @@ export interface ClientPlan {
 export interface ReplicaRoute {
   /** See `CallPolicy.connectTimeout`. */
   readonly connectTimeout: Micros | undefined;
-  /** Undefined if it knows no replica to ask. */
-  next(): RouteChoice | undefined;
+  /** Undefined if it knows no replica to ask. `place`: see `Demand.place`. */
+  next(place?: PooledConnection): RouteChoice | undefined;
   /** An attempt waits while `next` knows no replica. Absent: the operation fails at once. */
   readonly waits?: boolean;
   /** The wait before a failed request is sent again within its attempt, after `repeats` earlier ones. Undefined: the attempt has failed. */

@@ -79,6 +79,7 @@ interface InFlight extends StoreOperation, AttemptRoute {
   phase: 'attempting' | 'last' | 'waiting' | 'unsent' | 'held';
   /** With a route: where it has sent the current attempt. */
   choice: RouteChoice | undefined;
+  readonly place: Demand['place'];
   /** An attempt was lost, so the operation may have taken effect or may still do so. */
   lost: boolean;
   /** The replica that was asked last has accepted the connection, as far as the plan tells. */
@@ -189,6 +190,7 @@ class SessionClient {
       asksLastResponder: false,
       phase: 'waiting',
       choice: undefined,
+      place: demand.place,
       lost: false,
       isConnected: true,
     };
@@ -217,7 +219,7 @@ class SessionClient {
   }
 
   private attemptThrough(route: ReplicaRoute, operation: InFlight): void {
-    const choice = route.next();
+    const choice = route.next(operation.place);
     operation.choice = choice;
     operation.asked = choice?.replica;
     if (choice === undefined && route.waits) {

@@ -8,6 +8,9 @@ import { type Micros, SECOND } from '../../core/time.ts';
 const SYN_SECONDS = [1, 2, 3, 4, 5, 7, 11, 19, 35, 67];
 const GIVE_UP_SECONDS = 131;
 
+/** The longest that a handshake lasts. */
+export const HANDSHAKE_MAX: Micros = GIVE_UP_SECONDS * SECOND;
+
 /** Sends one SYN, and returns the time until its answer: Infinity if none comes, or none within `limit`. */
 export type SendSyn = (server: number, limit: Micros | undefined) => Micros;
 
@@ -17,14 +20,14 @@ export class Handshake {
   private readonly startedAt: Micros;
   private answeredAt: Micros;
   private retries = 0;
-  private readonly givesUpAt: Micros;
+  private givesUpAt: Micros;
 
   private constructor(sendSyn: SendSyn, server: number, now: Micros, wait: Micros, timeout: Micros) {
     this.sendSyn = sendSyn;
     this.server = server;
     this.startedAt = now;
     this.answeredAt = now + wait;
-    this.givesUpAt = now + Math.min(timeout, GIVE_UP_SECONDS * SECOND);
+    this.givesUpAt = now + Math.min(timeout, HANDSHAKE_MAX);
   }
 
   /** Undefined if the connection is made at once. */
@@ -45,6 +48,12 @@ export class Handshake {
     while (now >= this.nextSynAt) this.retries++;
     this.answeredAt = Math.min(this.answeredAt, now + this.sendSyn(this.server, this.givesUpAt - now));
     return now >= this.answeredAt ? 'connected' : 'waiting';
+  }
+
+  /** The next `advance` gives `timeout`. */
+  abort(now: Micros): void {
+    this.answeredAt = Number.POSITIVE_INFINITY;
+    this.givesUpAt = now;
   }
 
   private get nextSynAt(): Micros {

@@ -2,6 +2,7 @@
 
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
+import type { PooledConnection } from '../../algorithms/retry/pooled-connection.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { CallFailure } from '../kernel/observations/call-failure.ts';
@@ -47,6 +48,8 @@ export interface EgressCall {
   readonly write?: boolean | undefined;
   /** If the call succeeds, its connection stays in use until the end of this request. */
   readonly holder?: ConnectionHolder | undefined;
+  /** The call's place in its connection pool, for an egress that `opensConnections`. */
+  readonly place?: PooledConnection;
   /** For a cache. */
   readonly recorded?: RecordedRequest | undefined;
   /** From a cache to a store: the size of the value that is read or written. */
@@ -59,6 +62,8 @@ export interface Egress {
   readonly helpers?: readonly ProcessId[];
   /** The parts of the policy that the client library or the service implements. `calls/policy/` adds the others. */
   readonly handles?: readonly ('retry' | 'hedge' | 'rateLimit')[];
+  /** The client library opens and closes the connections of the call's bounded pool. Absent: they are always open. */
+  readonly opensConnections?: boolean;
   /** For a client library that does more than call the target, as with a look-aside cache: it adds the policy to those calls itself. */
   withPolicy?(apply: (calls: Egress) => Egress): Egress;
   /**

@@ -154,7 +154,7 @@ export const connectTimeoutField = tunable(
     'timeoutConnect dialTimeout',
     optionalPart(
       asChoice(quantity('duration', { above: 0 })),
-      'for calls to a pool, or to a store with `dns` or `proxy`: how long an attempt waits for the handshake of TCP, which a crash, a partition, delay or loss can hold up. The attempt then counts as refused. If this is set, every attempt opens a new connection unless it is shared, and attemptTimeout starts only once the connection is made (default: only the other timeouts apply)',
+      'for calls to a pool, or to a store with `dns` or `proxy`: how long an attempt waits for the handshake of TCP, which a crash, a partition, delay or loss can hold up. The attempt then counts as refused. If this is set, every attempt opens a new connection unless it is shared or in the connection pool of a call to a store, and attemptTimeout starts only once the connection is made (default: only the other timeouts apply)',
     ),
   ),
 );
@@ -285,7 +285,7 @@ export const callerLimitFields = {
       'connectionPool poolSize connections maxPoolSize',
       optional(
         asChoice(located(unlimitedOr('integer', { min: 1, max: 1e6 }))),
-        "the size of the caller's connection pool; further calls wait for a connection. The calls of a server that have the same target " +
+        "the size of the caller's connection pool; further calls wait for a connection. For a store with `dns` or `proxy`, a handshake keeps its place until it ends. The calls of a server that have the same target " +
           'and the same settings share one connection pool (default: unlimited)',
       ),
     ),

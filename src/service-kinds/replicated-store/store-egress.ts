@@ -19,6 +19,7 @@ import { backendOf, hasRoute } from '../../engine/service-runtime/calls/store-ro
 import type { CallerSite, Egress } from '../../engine/service-runtime/egress.ts';
 import type { SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import { opensConnections } from './routing/route-connections.ts';
 import { createRoutedCaller, type RoutedCaller } from './routing/routed-caller.ts';
 import { createStoreCaller, type StoreCaller } from './store-caller.ts';
 import { StoreEvidence } from './store-evidence.ts';
@@ -152,12 +153,13 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
   return {
     process,
     handles: ['retry'],
-    call({ key, timeout, valueBytes, write }, done): OpenCall | undefined {
+    opensConnections: routePlan && opensConnections(routePlan),
+    call({ key, timeout, valueBytes, write, place }, done): OpenCall | undefined {
       const since = kernel.now;
       const operation = caller?.call(
         ((routePlan && write) ?? call.write) ? 'write' : 'read',
         `${service}/${key}`,
-        { timeout, valueBytes },
+        { timeout, valueBytes, place },
         (outcome, ended) => {
           publish(ended, outcome, since);
           if (outcome.type === 'ok') done(true);

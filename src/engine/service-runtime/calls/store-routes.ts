@@ -1,4 +1,6 @@
 /** How a caller finds the primary of a store if its client library does not follow the replicas' hints: plain data. */
+import type { CallPolicy } from '../../../algorithms/retry/call-policy.ts';
+import { HANDSHAKE_MAX } from '../../../algorithms/retry/handshake.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { CallSpec } from '../egress.ts';
 import { type HealthCheckSpec, longestReaction } from '../health-checks/health-checks.ts';
@@ -25,9 +27,20 @@ export interface StoreProxySpec {
 
 export const hasRoute = ({ dns, proxy }: Pick<CallSpec, 'dns' | 'proxy'>): boolean => (dns ?? proxy) !== undefined;
 
-/** An upper bound on the time that a call takes to follow a new primary. */
-const lagOf = ({ dns, proxy }: CallSpec): Micros =>
+/** Whether handshakes with a silent replica can fill the call's connection pool. A shared connection needs only one. */
+export const hasPooledHandshakes = (call: CallPolicy & Pick<CallSpec, 'dns' | 'proxy'>): boolean =>
+  hasRoute(call) &&
+  call.connections !== undefined &&
+  (call.sharedConnection === undefined || call.persistentConnections !== undefined);
+
+const routeLag = ({ dns, proxy }: CallSpec): Micros =>
   dns === undefined ? (proxy === undefined ? 0 : longestReaction(proxy.healthChecks)) : dns.delay + dns.ttl;
+
+const handshakeLag = (call: CallSpec): Micros =>
+  hasPooledHandshakes(call) ? Math.min(HANDSHAKE_MAX, call.connectTimeout ?? HANDSHAKE_MAX) : 0;
+
+/** An upper bound on the time that a call takes to follow a new primary. */
+const lagOf = (call: CallSpec): Micros => routeLag(call) + handshakeLag(call);
 
 /** The services, with `callersLag` at those that are called through a name or a proxy. */
 export function withCallersLag<Spec extends BaseSpec>(services: readonly Spec[]): Spec[] {

@@ -1,10 +1,9 @@
-/** The client library of a store behind a name or a proxy, with the persistent connections of its call. */
-import type { ClientPlan, ReplicaRoute, RouteChoice } from '../../../algorithms/client-library/client-library.ts';
+/** The client library of a store behind a name or a proxy, with the connections of its call. */
+import type { ClientPlan, ReplicaRoute } from '../../../algorithms/client-library/client-library.ts';
 import { isRoleAnswer } from '../../../algorithms/client-library/store-messages.ts';
 import type { Environment, ProcessId } from '../../../algorithms/environment.ts';
 import type { SendSyn } from '../../../algorithms/retry/handshake.ts';
-import { type ConnectionUse, OpenConnections } from '../../../algorithms/retry/open-connections.ts';
-import { type PersistentConnection, PersistentConnections } from '../../../algorithms/retry/persistent-connections.ts';
+import type { ConnectionUse } from '../../../algorithms/retry/open-connections.ts';
 import type { RandomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { CallFailure } from '../../../engine/kernel/observations/call-failure.ts';
@@ -13,6 +12,7 @@ import type { ReplicatedStore } from '../replicated-store.ts';
 import type { StoreCaller } from '../store-caller.ts';
 import { primaryName } from './primary-name.ts';
 import { FIRST_CHECK_TIMER, RoleChecks } from './role-checks.ts';
+import { RouteConnections } from './route-connections.ts';
 
 export interface RoutePlan extends Pick<CallerSite, 'call' | 'node'> {
   readonly store: Pick<ReplicatedStore, 'processes' | 'connect' | 'routes'>;
@@ -34,42 +34,32 @@ export interface RoutedCaller extends StoreCaller {
 /** For one incarnation. `createCaller` creates the client library with these additions to its plan. */
 export function createRoutedCaller(
   environment: Environment,
-  { call, node, store, simulatedClock, random, isRunning, connectionUse, sendSyn }: RoutePlan,
+  plan: RoutePlan,
   createCaller: (more: Pick<ClientPlan, 'route' | 'connect'>) => StoreCaller,
 ): RoutedCaller {
+  const { call, node, store, simulatedClock, random, isRunning } = plan;
   const { processes: replicas, routes } = store;
   const connect = (replica: ProcessId, timeout?: Micros) => store.connect(node, replica, timeout);
-  // Without a `connectTimeout`, a store's driver is taken to have an idle connection for every attempt.
-  const hasHandshakes = connectionUse === 'shared' || call.connectTimeout !== undefined;
-  const open = hasHandshakes ? new OpenConnections(connectionUse, call.connectTimeout, sendSyn) : undefined;
-  const closeConnections = (replica: ProcessId): void => {
-    open?.closeAllTo(replica);
-    connections?.closeAllTo(replica);
+  const disconnect = (replica: ProcessId): void => {
+    connections.closeAllTo(replica);
     client.disconnected?.(replica);
+  };
+  const closeConnections = (replica: ProcessId): void => {
+    disconnect(replica);
+    connections.handshakes?.abortAllTo(replica);
   };
   const phase = random();
   const checks = call.proxy && new RoleChecks(environment, call.proxy, { replicas, routes, connect, closeConnections });
   const locator = checks ?? primaryName(call.dns!, routes.promotions, simulatedClock, phase);
-  const connections =
-    call.persistentConnections &&
-    new PersistentConnections(call.persistentConnections, environment.incarnation ? undefined : random);
-  const choose = (replica: ProcessId, connection?: PersistentConnection): RouteChoice => ({
-    replica,
-    handshake: open?.take(replica, environment.now(), connection),
-    connected: () => open?.opened(replica, connection),
-    failed: connection && ((condition) => connections?.failed(connection, condition)),
-  });
-  const next: ReplicaRoute['next'] = () => {
-    if (connections === undefined) {
-      const replica = locator.locate();
-      return replica < 0 ? undefined : choose(replica);
-    }
-    const connection = connections.take(environment.now(), () => locator.locate());
-    return connection && choose(connection.server, connection);
-  };
+  const connections = new RouteConnections(environment, plan, locator);
+  const next: ReplicaRoute['next'] = (place) => connections.next(place);
   const caller = createCaller({ route: { connectTimeout: call.connectTimeout, next }, connect });
   const { client } = caller;
-  const watched = { isSettled: () => !isRunning() || locator.isSettled() };
+  // While the name points to a silent replica, calls fail whether or not handshakes have their places.
+  const isOutage = (replica: ProcessId): boolean =>
+    checks === undefined && locator.locate() === replica && connect(replica) === 'unanswered';
+  const hasFollowed = (): boolean => locator.isSettled() && (connections.handshakes?.replicas() ?? []).every(isOutage);
+  const watched = { isSettled: () => !isRunning() || hasFollowed() };
   routes.callers.add(watched);
   return {
     call: caller.call,
@@ -80,7 +70,7 @@ export function createRoutedCaller(
         isRoleAnswer(message) ? checks?.answered(from, message.role, message.id) : client.receive(from, message),
       timeout: (timer) => (timer >= FIRST_CHECK_TIMER ? checks?.timeout(timer) : client.timeout(timer)),
       disconnected(peer) {
-        closeConnections(peer);
+        disconnect(peer);
         checks?.answered(peer, 'none');
       },
     },

@@ -3,6 +3,7 @@
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { MechanismAction } from '../../../engine/measure/causes/watch-mechanisms.ts';
 import { followsLoad } from '../../../engine/measure/incidents/causes.ts';
+import { hasPooledHandshakes } from '../../../engine/service-runtime/calls/store-routes.ts';
 import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import { calledBy, callsTo, isBalancer, type WrittenCall } from './calls.ts';
@@ -24,6 +25,8 @@ import {
 import { sized, timesText } from './sizes.ts';
 
 const CONNECTION_LIFETIME = 5 * SECOND;
+/** It leaves time for a second SYN, which is sent after 1 s. */
+const CONNECT_TIMEOUT = 2 * SECOND;
 /** The size of a connection pool for a call that has none: the default of HikariCP. */
 const POOL_SIZE = 10;
 /** More attempts than this are no cure. */
@@ -164,6 +167,11 @@ function smallerPools({ limits }: BaseSpec, calls: readonly WrittenCall[], { sce
   };
 }
 
+/** Handshakes with a silent replica keep their places in a connection pool until they time out. */
+const shorterHandshakes: Edit = ({ path, policy }) =>
+  hasPooledHandshakes(policy) &&
+  (policy.connectTimeout ?? Infinity) > CONNECT_TIMEOUT && [[`${path}.connectTimeout`, roundTime(CONNECT_TIMEOUT)]];
+
 function connectionCandidates(
   spec: BaseSpec,
   calls: readonly WrittenCall[],
@@ -214,6 +222,12 @@ function connectionCandidates(
       settings: edited(persistent, (call) => keys(call, { closeOn: '[refused, reset, timeout, error, overload]' })),
       against: [...SATURATION, ...OUTAGES],
       promise: 0.75,
+    },
+    {
+      name: `a connect timeout of 2 s for calls to ${name}`,
+      settings: edited(calls, shorterHandshakes),
+      against: ['connection pool exhausted'],
+      promise: 1,
     },
     { ...larger, against: ['connection pool exhausted'], promise: 0.95 },
     { ...larger, against: SLOWNESS, promise: 0.5 },

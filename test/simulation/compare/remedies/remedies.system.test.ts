@@ -67,6 +67,14 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
       'faults: [{stop: nodes of worker, at: 5s, for: 15s}]',
     ),
   ],
+  [
+    'a connect timeout of 2 s for calls to db',
+    system(
+      'web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 99, calls: [{target: db, write: true, maxConnections: 5, dns: {ttl: 1s}}]}, db: {kind: replicated-store, replication: primary-backup, instances: 2, options: {acknowledge: asynchronous}}',
+      'target: web, arrivals: {poisson: 5/s}, retry: none',
+      'faults: [{crash: leader of db, at: 2s}]',
+    ),
+  ],
 ];
 
 type Yaml = Record<string, unknown>;

@@ -92,7 +92,8 @@ export class CallPolicies {
   }
 
   /** From the client library outwards. */
-  private layersOf({ handles = [] }: Egress, caller: CallerSite, target: BaseSpec, world: World): Layer[] {
+  private layersOf(egress: Egress, caller: CallerSite, target: BaseSpec, world: World): Layer[] {
+    const { handles = [], opensConnections = false } = egress;
     const { kernel, trace, seed } = world;
     const { call, name, node } = caller;
     const { hedge, connections, circuitBreaker = target.limits?.circuitBreaker } = call;
@@ -128,7 +129,8 @@ export class CallPolicies {
       layers.push((send, host) => use.occupying(send, host, poolKey, connections?.max, 'connections', node));
       layers.push((send, host) => {
         const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all, held));
-        return (request, done) => pool.call(send, host, request, done);
+        const library = { send, host, opensConnections };
+        return (request, done) => pool.call(library, request, done);
       });
     }
     if (hedge !== undefined && !handles.includes('hedge')) {
