@@ -50,10 +50,10 @@ function disturbedTime(fault: FaultSpec, scenario: Skippable): Micros {
   return occurrencesOf(fault, scenario) * (2 * AROUND_CHANGE + (isInert ? 0 : meanLength(fault)));
 }
 
-/** The time under the faults that `simulatedSeconds` takes to be no obstacle to skipping. */
-export function timeWithNodesDown(scenario: Skippable): Micros {
+/** The time under the faults that `simulatedSeconds` takes to be no obstacle to skipping. `countedOf`: what a fault of that length adds. */
+export function timeWithNodesDown(scenario: Skippable, countedOf = (length: Micros): Micros => length): Micros {
   const inert = scenario.faults.filter((fault) => traitsOfFault(fault)?.inert === true);
-  const time = inert.reduce((sum, fault) => sum + occurrencesOf(fault, scenario) * meanLength(fault), 0);
+  const time = inert.reduce((sum, fault) => sum + occurrencesOf(fault, scenario) * countedOf(meanLength(fault)), 0);
   return Math.min(scenario.duration, time);
 }
 

@@ -164,6 +164,8 @@ interface Accelerated<Spec extends BaseSpec> {
   readonly idle?: {
     /** Whether it makes no random draws while it is idle. */
     isPeriodic(spec: Spec): boolean;
+    /** Whether `SteadyState.laggingConnections` can last for minutes. Absent: it cannot. */
+    connectionsLag?(spec: Spec): boolean;
   };
   /** Absent: a scenario that has it is never fast-forwarded statistically. With it, `Service.extrapolator` is required. */
   readonly fastForward?: {

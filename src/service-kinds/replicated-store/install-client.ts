@@ -118,6 +118,7 @@ function installMachine(
             onCompleted?.(operation.user);
           },
         });
+        evidence.client = caller.living;
         return caller.living;
       },
       ended() {

@@ -1,6 +1,7 @@
 /** The kind `replicated-store`: a key-value store that is replicated by a consensus protocol or a replication scheme. */
 
 import { etcdClient } from '../../algorithms/client-library/etcd-client.ts';
+import { clientLibraries } from '../../algorithms/client-library/registry.ts';
 import { sessionClient } from '../../algorithms/client-library/session-client.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { electionTimeoutOf } from '../../algorithms/consensus/timers.ts';
@@ -100,6 +101,8 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       shards === 1 &&
       configuration === undefined &&
       replicationSchemes.get(consensus)?.steadyCopies === undefined,
+    connectionsLag: ({ clientLibrary }) =>
+      clientLibraries.get(clientLibrary?.name ?? '')?.sharedConnection !== undefined,
   },
   fastForward: {},
   requests: storeRequests,

@@ -110,6 +110,7 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
       routed =
         routePlan && createRoutedCaller(environment, { ...routePlan, store: store() as ReplicatedStore }, create);
       caller = routed ?? create();
+      evidence.client = caller.client;
       return caller.client;
     },
     ended: routePlan && (() => routed?.end()),

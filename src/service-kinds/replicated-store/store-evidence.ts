@@ -1,5 +1,5 @@
 /** Turns what the client library of a store knows about a failed operation into evidence for observers. */
-import type { FailureReason, StoreOperation } from '../../algorithms/client-library/client-library.ts';
+import type { FailureReason, StoreClient, StoreOperation } from '../../algorithms/client-library/client-library.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
@@ -14,6 +14,8 @@ export interface EvidencePlan {
 
 /** One for each calling process. */
 export class StoreEvidence {
+  /** The caller's library, once it has been created. */
+  client: StoreClient | undefined = undefined;
   private readonly plan: EvidencePlan;
   private lastLoss: CallFailure | undefined = undefined;
 
@@ -38,6 +40,7 @@ export class StoreEvidence {
       timedOut: reason === 'timeout',
       reason,
       replica: asked === undefined ? undefined : cluster.nodeOf(asked),
+      ...(this.client?.connections !== undefined && { keepsReplicas: true }),
       divertedBy: reason === 'not-leader' ? this.lastLoss : undefined,
     };
   }

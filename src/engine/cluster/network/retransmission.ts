@@ -29,6 +29,18 @@ export function callerRetransmissionTimeout(options: StreamOptions, link: Link, 
   return retransmissionTimeout(options, link.roundTrip, link.isLossy() ? retries : retries - 1);
 }
 
+/**
+ * The same on a shared connection. Linux adds its minimum to the round trip, and does not take the larger of the two. That matters only
+ * where the timeout doubles many times: with a round trip of 40 ms, the eighth retransmission comes 5 s later.
+ */
+export function sharedRetransmissionTimeout(options: StreamOptions, link: Link, retries: number): Micros {
+  return callerRetransmissionTimeout(
+    { ...options, retransmitMin: options.retransmitMin + link.roundTrip },
+    link,
+    retries,
+  );
+}
+
 export const STREAM_OPTIONS: StreamOptions = {
   retransmitMin: 200 * MILLISECOND,
   retransmitMax: 120 * SECOND,

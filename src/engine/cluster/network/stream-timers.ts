@@ -2,7 +2,7 @@
 import type { Micros } from '../../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
 import type { SharedConnection } from './endpoint.ts';
-import { callerRetransmissionTimeout, retransmissionTimeout, type StreamOptions } from './retransmission.ts';
+import { retransmissionTimeout, type StreamOptions, sharedRetransmissionTimeout } from './retransmission.ts';
 import { type ConnectionTable, ESTABLISHED } from './tables/connection-table.ts';
 import type { FlowNumber, FlowTable } from './tables/flow-table.ts';
 import type { TransportParts } from './transport-parts.ts';
@@ -30,7 +30,7 @@ export class StreamTimers {
     const timeout =
       plan === undefined
         ? retransmissionTimeout(this.options, link.roundTrip, ends.retries(flow))
-        : callerRetransmissionTimeout(this.options, link, ends.retries(flow));
+        : sharedRetransmissionTimeout(this.options, link, ends.retries(flow));
     const reconnect = ends.connection(flow) === ESTABLISHED ? undefined : plan?.reconnectEvery;
     const delay = Math.min(timeout, reconnect ?? timeout, this.timeLeft(flow));
     ends.setRetry(flow, kernel.after(delay, this.retry, flow, ends.generation(flow)));

@@ -59,6 +59,8 @@ export interface CallFailure {
   readonly reason?: string;
   /** For a store: the replica that was asked last. Unlike `node`, it is only one of the nodes that may be behind the failure. */
   readonly replica?: NodeId;
+  /** For a store: its caller keeps to replicas through their faults, and may use a working one again only minutes after the fault. */
+  readonly keepsReplicas?: true;
   /** For a store that refused the request: the lost attempt that last made the caller turn to another replica. */
   readonly divertedBy?: CallFailure;
   /**

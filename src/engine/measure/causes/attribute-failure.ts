@@ -6,6 +6,7 @@
  * is not confirmed gets the best guess, or the cause `unknown`.
  */
 
+import { CONNECTION_BACKOFF_MAX } from '../../../algorithms/retry/connection-backoff.ts';
 import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import type { CallFailure, Symptom } from '../../kernel/observations/call-failure.ts';
 import { hasAnyEffect, MAKES_UNREACHABLE } from '../../kernel/observations/fault-effects.ts';
@@ -224,7 +225,7 @@ export class FailureAttribution {
         return blame ?? this.confirm(suspect) ?? inquiry.byCertificates();
       }
       case 'no-answer':
-        return this.misrouted(inquiry) ?? unanswered(inquiry) ?? this.confirm(suspect);
+        return this.misrouted(inquiry) ?? keptReplica(inquiry) ?? unanswered(inquiry) ?? this.confirm(suspect);
       default:
         return undefined;
     }
@@ -265,12 +266,14 @@ export class FailureAttribution {
     // Callers learn of a pool's first server some time after it is ready.
     const unexplained = symptom === 'no-instance' ? 'too few replicas' : 'unknown';
     return (
+      (inquiry.failure.keepsReplicas && inquiry.bySource(inquiry.takingReplica(CONNECTION_BACKOFF_MAX))) ??
       inquiry.bySource(inquiry.anywhere(partitions)) ??
       inquiry.byHealth(LOOK_BACK) ??
       stoppedReplica ??
       recentFault ??
       inquiry.bySource(inquiry.onService(undefined, true) ?? inquiry.anywhere(partitions, true)) ??
       inquiry.bySource(inquiry.onReplica(takesCapacity, true) ?? inquiry.onReplica(hitsNetwork, true)) ??
+      (inquiry.failure.keepsReplicas && inquiry.bySource(inquiry.onCallerWithin(CONNECTION_BACKOFF_MAX))) ??
       // Callers that learn of servers late also see the gap between an old and a new server late.
       inquiry.bySource(symptom === 'no-instance' ? inquiry.changeWithin(LOOK_BACK) : undefined) ??
       // The call began while the caller's zone was down with its network.
@@ -329,6 +332,13 @@ function missingInstance(inquiry: Inquiry): Blame {
       inquiry.onInstance(takesCapacity, true) ?? inquiry.repair() ?? inquiry.onService(stopsNodes),
     )
   );
+}
+
+/** While the store has a leader, a call fails because of its own replica, whatever else degrades the store. */
+function keptReplica(inquiry: Inquiry): Blame | undefined {
+  const { keepsReplicas, replica } = inquiry.failure;
+  if (!keepsReplicas || replica === undefined || inquiry.byHealth(REDISCOVERY, true) !== undefined) return undefined;
+  return inquiry.bySource(inquiry.takingReplica(0));
 }
 
 /** Tries the same explanations in the same order as for a probe of the service (`incidents/attribute-outage.ts`). */

@@ -81,6 +81,13 @@ export class Inquiry {
     return replica === undefined ? undefined : this.source(new Set([replica]), accepts, aftermath);
   }
 
+  /** A source that took the replica that was asked, or any if none was, during the call or in the time `before` it. */
+  takingReplica(before: Micros): ActingSource | undefined {
+    const { service, replica, since, until } = this.failure;
+    const nodes = replica === undefined ? this.part.log.nodes : new Set([replica]);
+    return this.find({ service, nodes, since: since - before, until, accepts: takesReplica });
+  }
+
   onService(accepts?: Filter, aftermath = false): ActingSource | undefined {
     return this.source(this.part.log.nodes, accepts, aftermath);
   }
@@ -109,6 +116,12 @@ export class Inquiry {
 
   onCaller(accepts: Filter, aftermath = false): ActingSource | undefined {
     return this.source(new Set([this.failure.caller]), accepts, aftermath);
+  }
+
+  /** A partition of the caller during the call, or in the time `before` it. */
+  onCallerWithin(before: Micros): ActingSource | undefined {
+    const { service, caller, since, until } = this.failure;
+    return this.find({ service, nodes: new Set([caller]), since: since - before, until, accepts: partitions });
   }
 
   /** A repair action that has taken the instance down. */

@@ -31,6 +31,8 @@ export type TraceLosses = (losses: readonly Loss[]) => ReadonlyMap<Loss, FaultSo
 export interface CauseWatch {
   /** The failed probes from one machine, disjoint and in order. Probes of stores are left to `incidents/attribute-outage.ts`. */
   probesFrom(machine: NodeId): readonly BlamedStretch[];
+  /** The same for the probes of a store that keep to their replicas, as far as a source explains them. */
+  keptProbesFrom(machine: NodeId): readonly BlamedStretch[];
   /** `watcher` is told of each lost request that counts. One at most. */
   onLost(watcher: (blame: Blame, madeAt: Micros, count: number) => void): void;
   /** To be called once, at the end. The counts add up to `errors`. */
@@ -127,6 +129,10 @@ class LossLog {
 const continues = (last: Loss, start: Micros): boolean =>
   isPrimary(last.source) ? start - last.end <= reachOf(last.cause) : Math.abs(start - last.start) < RESOLUTION;
 
+/** Whether the evidence of a failed probe says more than the health of its service. */
+const isExplained = ({ f }: Caller, { keepsReplicas }: CallFailure, { source }: Blame): boolean =>
+  isCall(f) || (keepsReplicas === true && source !== undefined);
+
 /** To be called after the health logs have subscribed to the trace. */
 export function watchCauses(
   trace: Trace,
@@ -138,27 +144,28 @@ export function watchCauses(
   const probesToo = countsProbes(clients);
   const intervals = new Map(clients.map(({ name, probe }) => [name, probe?.every ?? 0]));
   const probes = new Map<NodeId, BlamedStretch[]>();
+  const keptProbes = new Map<NodeId, BlamedStretch[]>();
   const lost = new LossLog();
   let traced: ReturnType<TraceLosses> = new Map();
   const standing = new StandingLosses();
   let watcher: Parameters<CauseWatch['onLost']>[0] | undefined;
 
-  const addProbe = ({ node, client }: Caller, start: Micros, blame: Blame): void => {
+  const addProbe = ({ node, client, f }: Caller, start: Micros, blame: Blame): void => {
     const end = Math.min(period.end, start + (intervals.get(client) ?? 0));
-    const stretches = getOrCreate(probes, node, (): BlamedStretch[] => []);
+    const stretches = getOrCreate(isCall(f) ? probes : keptProbes, node, (): BlamedStretch[] => []);
     const last = stretches.at(-1);
     if (last?.end === start && isSameBlame(last, blame)) stretches[stretches.length - 1] = { ...last, end };
     else stretches.push({ ...blame, start, end });
   };
 
   watchFailedOperations(trace, (caller, since, until, reason, failure) => {
-    const { service, node, probe, f } = caller;
+    const { service, node, probe } = caller;
     const timedOut = reason === 'timeout';
     const evidence = failure ?? { service, symptom: 'no-answer', caller: node, since, until, timedOut, reason };
     // Failures in the warm-up can begin an episode of saturation, so they are attributed too.
     const blame = standing.discount(caller.client, until, attribution.attribute(evidence));
     if (!isMeasured(period, since)) return;
-    if (probe && isCall(f)) addProbe(caller, since, blame);
+    if (probe && isExplained(caller, evidence, blame)) addProbe(caller, since, blame);
     if (probe && !probesToo) return;
     lost.add(blame, since, until, 1);
     watcher?.(blame, since, 1);
@@ -166,7 +173,7 @@ export function watchCauses(
   trace.subscribe('extrapolation', ({ from, time, requests, carriedSince }) => {
     if (carriedSince !== undefined) attribution.extendSaturation(from, time);
     for (const { caller, failures } of requests) {
-      const { service, node, probe, f } = caller;
+      const { service, node, probe } = caller;
       const ticks: { readonly tick: Micros; readonly blame: Blame }[] = [];
       for (const { reason, failure, count, ticks: failed = [] } of failures) {
         const timedOut = reason === 'timeout';
@@ -182,7 +189,7 @@ export function watchCauses(
         // The change that has ended the segment must not get the blame.
         const evidence = movedBy(sampled, Math.min(from - sampled.since, time - 1 - sampled.until));
         const blame = attribution.attribute(evidence);
-        if (isCall(f)) for (const tick of failed) ticks.push({ tick, blame });
+        if (isExplained(caller, evidence, blame)) for (const tick of failed) ticks.push({ tick, blame });
         if (probe && !probesToo) continue;
         lost.add(blame, from, time - 1, count);
         watcher?.(blame, from, count);
@@ -193,6 +200,7 @@ export function watchCauses(
 
   return {
     probesFrom: (machine) => probes.get(machine)?.sort((a, b) => a.start - b.start) ?? [],
+    keptProbesFrom: (machine) => keptProbes.get(machine)?.sort((a, b) => a.start - b.start) ?? [],
     onLost(next) {
       watcher = next;
     },

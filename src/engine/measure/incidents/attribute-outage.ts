@@ -8,6 +8,7 @@
  * - before the first condition of the outage, if that follows within `grace`: to that one, since the probe was in
  *   flight when the condition began, unless a degrading fault had already held it up;
  * - else to `access denied` if the service denied probes;
+ * - else, for a probe that keeps to its replicas, to the fault that has taken the one that it asked;
  * - else to a degrading fault that had begun by then (ties: `causes.ts`);
  * - else to the condition before it in this outage, however long ago;
  * - else `overload` if requests were refused, or `slow response` if the probe's timeout is short, or `unknown`.
@@ -55,6 +56,8 @@ export interface PlaceContext {
   readonly waited?: (piece: BlamedPiece) => RepairPhases;
   /** The failed probes whose evidence has been attributed, disjoint and in order. */
   readonly known: readonly BlamedStretch[];
+  /** The same for a store's probes that keep to their replicas. It explains only what the store's conditions do not. */
+  readonly kept?: readonly BlamedStretch[];
   /** When probes failed while a machine of the service had no free core, ascending. */
   readonly cpuShortages: readonly Micros[];
   /** The same for a lack of bandwidth. */
@@ -139,6 +142,9 @@ function unexplainedFrom(start: Micros, end: Micros, before: Piece | undefined, 
   const holdsUntil = degradation === undefined || degradation.fault.isMild ? start : degradation.fault.end;
   const rest = { start, end: later === undefined ? end : Math.min(end, Math.max(later.start - grace, holdsUntil + 1)) };
   if (refusedWithin(rest, context, 'denied')) return { ...rest, cause: 'access denied' };
+  const { kept = [] } = context;
+  const own = kept[firstIndex(kept, (probes) => probes.end > start)];
+  if (own !== undefined && own.start < rest.end) return { ...rest, cause: own.cause, named: own.source };
   if (degradation?.fault.isMild && refusedWithin(rest, context, 'overload')) return { ...rest, cause: 'overload' };
   if (degradation !== undefined) return { ...rest, ...degradation };
   if (before !== undefined) return { ...before, ...rest };

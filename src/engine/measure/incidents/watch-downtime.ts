@@ -72,6 +72,7 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
       otherwise: timeout < SHORT_TIMEOUT ? 'slow response' : 'unknown',
       refusals: refusals?.(service),
       known: causes.probesFrom(node),
+      kept: causes.keptProbesFrom(node),
       cpuShortages,
       bandwidthShortages: place.bandwidthShortages,
       blame: (piece) => blame(service, piece),

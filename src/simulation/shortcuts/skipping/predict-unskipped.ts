@@ -3,7 +3,10 @@
  * requests, and asks for the skipper's own bound on the risk: with all nodes running, and with one node of each service down.
  */
 
+import { CONNECTION_BACKOFF_MAX } from '../../../algorithms/retry/connection-backoff.ts';
 import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import { TCP_TIMEOUT } from '../../../engine/cluster/network/retransmission.ts';
+import { kindOf } from '../../../engine/service-runtime/registry.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { AROUND_CHANGE, timeWithNodesDown } from '../../../scenario/simulated-seconds.ts';
 import { buildSimulation, type Simulation } from '../../build-simulation.ts';
@@ -35,7 +38,16 @@ export function predictUnskippedShare(scenario: Scenario): number {
   }
   const degraded = runUntilIdle(simulation);
   const whileDegraded = degraded === undefined ? downTime : refusedTime(downTime, riskOf(degraded));
-  return Math.min(1, (whileHealthy + whileDegraded) / duration);
+  return Math.min(1, (whileHealthy + whileDegraded + laggingTime(scenario)) / duration);
+}
+
+/** A connection keeps a silent replica until TCP gives up, and then backs off for up to as long as the fault has lasted. */
+function laggingTime(scenario: Scenario): Micros {
+  if (!scenario.services.some((spec) => kindOf(spec).idle?.connectionsLag?.(spec))) return 0;
+  return timeWithNodesDown(
+    scenario,
+    (length) => Math.min(length, TCP_TIMEOUT) + Math.min(length, CONNECTION_BACKOFF_MAX) / 2,
+  );
 }
 
 function runUntilIdle(simulation: Simulation): IdleCluster | undefined {
