@@ -8,6 +8,7 @@ import { squareRootStaffing } from '../../examples/plugins/square-root-staffing.
 import { stack } from '../../examples/plugins/stack.ts';
 import type { BalancerEnvironment, BalancingAlgorithm } from '../../src/algorithms/balancing/balancer.ts';
 import type { ClientLibrary, OperationOutcome } from '../../src/algorithms/client-library/client-library.ts';
+import { etcdClient } from '../../src/algorithms/client-library/etcd-client.ts';
 import { sessionClient } from '../../src/algorithms/client-library/session-client.ts';
 import type { StoreRequest } from '../../src/algorithms/client-library/store-messages.ts';
 import type { DetectionAlgorithm } from '../../src/algorithms/detection/detector.ts';
@@ -185,6 +186,9 @@ describe('a state machine', () => {
 
 describe('a client library', () => {
   it('passes the conformance tests', () => checkClientLibrary(sessionClient));
+
+  it('passes them with the route of etcd', () =>
+    checkClientLibrary(etcdClient, { options: { keepAliveTime: [10_000_000], requireLeader: [false, true] } }));
 
   /** What it sends, or what it tells of its calls, is not what the usual one would. */
   const slip = (change: {

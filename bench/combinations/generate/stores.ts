@@ -17,7 +17,12 @@ export function addStore(draw: Draw, system: System, name: string, constraints: 
 
 /** The timeouts are short enough for a short run. Only etcd changes its leader without losing a write or a request. */
 function addProduct(draw: Draw, system: System, name: string, { redundant }: Constraints): Service {
-  const etcd = { product: 'etcd', settings: { 'heartbeat-interval': 300, 'election-timeout': 1500 } };
+  const client = {
+    endpoints: draw.maybe(redundant ? 0 : 0.2, () => 'local'),
+    ...draw.maybe(0.4, () => ({ 'dial-keep-alive-time': '10s', 'dial-keep-alive-timeout': '3s' })),
+    'require-leader': draw.maybe(0.3, () => true),
+  };
+  const etcd = { product: 'etcd', settings: { 'heartbeat-interval': 300, 'election-timeout': 1500, ...client } };
   const sentinel = {
     'down-after-milliseconds': 3000,
     'failover-timeout': 4000,
@@ -109,9 +114,10 @@ function add(draw: Draw, system: System, name: string, size: number, keys: Mappi
     ...placement,
     ...keys,
     transport: draw.maybe(0.25, () => 'datagram'),
+    forwarding: draw.maybe(hasLeader ? 0.2 : 0, () => true),
     restartInPlace: draw.maybe(0.1, () => ({ uniform: '1s..5s' })),
     ...draw.maybe(0.1, () => ({
-      clientLibrary: draw.pick(clientLibraries.keys()),
+      clientLibrary: draw.pick([...clientLibraries.values()].filter((each) => hasLeader || !each.needsForwarding)).name,
       cpu: { request: '2ms' },
       queueLimit: 50,
     })),

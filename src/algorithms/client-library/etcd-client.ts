@@ -145,7 +145,7 @@ export const etcdClient: BuiltIn<ClientLibrary> = {
     'sends requests to its endpoints in turn, which forward them, and keeps a silent one until its connection breaks',
   source: 'etcd 3.4, clientv3, on grpc-go 1.33',
   caveat:
-    'A retried write takes effect once, as with the session client. With the real client it can take effect twice. Calls through `dns` or a proxy, worker groups and the stores that keep their configuration here use the session client.',
+    'Most of its requests take two more hops, through a follower. A retried write takes effect once, as with the session client. With the real client it can take effect twice. Calls through `dns` or a proxy, worker groups and the stores that keep their configuration here use the session client.',
   // Its connections remember for longer, which `StoreClient.connections` shows to the shortcuts.
   memory: 0,
   hasIndependentRequests: true,

@@ -9,6 +9,8 @@ export interface StoreRequest extends Message, Omit<ClientRequest, 'from' | 'byt
   readonly kind: 'store/request';
   /** A replica that forwards requests, but knows no leader, refuses this one and does not hold it. */
   readonly requiresLeader?: true;
+  /** Its sender is a replica that passes a client's request on, under an operation number of its own. */
+  readonly isForwarded?: true;
 }
 
 export interface StoreResponse extends Message {
@@ -18,10 +20,19 @@ export interface StoreResponse extends Message {
   readonly answer: StoreAnswer;
   /** The request was forwarded over datagrams, so a copy of it may take effect in spite of a refusal. */
   readonly mayHaveEffect?: true;
+  /** Its sender has forwarded the request, so the answer is not its own. */
+  readonly isRelayed?: true;
+  /** In the answer to a forwarded request: its size on the wire, which the relayed answer has too. */
+  readonly bytes?: number;
 }
 
 export const isStoreRequest = (message: Message): message is StoreRequest => message.kind === 'store/request';
 export const isStoreResponse = (message: Message): message is StoreResponse => message.kind === 'store/response';
+export const isForwardedRequest = (message: Message): boolean =>
+  isStoreRequest(message) && message.isForwarded === true;
+/** Whether a replica has answered from its own state. */
+export const isOwnResponse = (message: Message): message is StoreResponse =>
+  isStoreResponse(message) && message.isRelayed === undefined;
 
 /** Headers of HTTP/2 and gRPC frames, compressed, and the fields above. */
 const ENVELOPE_BYTES = 64;

@@ -467,6 +467,13 @@ export interface FileObservation extends OfServiceOnNode {
 }
 
 /** By kind. A kind of service adds its own observations by module augmentation. */
+/** A connection to a store has opened, closed or resumed, and `SteadyState.laggingConnections` has changed with it. */
+export interface ConnectionsObservation {
+  readonly kind: 'connections';
+  readonly time: Micros;
+  readonly service: string;
+}
+
 export interface Observations extends StoreDataObservations {
   output: OutputObservation;
   file: FileObservation;
@@ -485,6 +492,7 @@ export interface Observations extends StoreDataObservations {
   message: MessageObservation;
   disk: DiskObservation;
   served: ServedObservation;
+  connections: ConnectionsObservation;
   skip: SkipObservation;
   extrapolation: ExtrapolationObservation;
   attempt: AttemptObservation;

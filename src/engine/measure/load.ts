@@ -78,6 +78,7 @@ export function watchLoad(trace: Trace, period: Period, idle?: Pick<SteadyStateL
   });
   trace.subscribe('node', forget);
   trace.subscribe('fault', forget);
+  trace.subscribe('connections', forget);
   trace.subscribe('protocol', (observation) => {
     if (!isUpkeep(observation)) forget();
   });

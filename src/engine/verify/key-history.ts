@@ -7,7 +7,7 @@
  *
  * Memory: the last `WINDOW` writes of each key. Nothing is required after skipped time, whose writes are not observed.
  */
-import { isStoreRequest, isStoreResponse } from '../../algorithms/client-library/store-messages.ts';
+import { isOwnResponse, isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import type { ClientRequest } from '../../algorithms/replication/client-request.ts';
 import type { KeyValueCommand, Scalar, Value } from '../../algorithms/state-machine/key-value-command.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -186,7 +186,7 @@ export class KeyHistory {
   }
 
   private noteAnswer({ time, to, fromNode, message }: MessageObservation): void {
-    if (!isStoreResponse(message) || message.answer.status !== 'ok') return;
+    if (!isOwnResponse(message) || message.answer.status !== 'ok') return;
     const call = this.calls.get(`${to}/${message.operation}`);
     if (call === undefined) return;
     this.step++;

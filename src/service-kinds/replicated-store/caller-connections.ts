@@ -6,26 +6,31 @@
 import type { ClientConnections, StoreClient } from '../../algorithms/client-library/client-library.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
-import type { ReplicaSet } from './replica-set.ts';
+import type { ReplicaSet, StoreContext } from './replica-set.ts';
 
 /** Packet loss alone seldom needs more tries. Together they take over a second. */
 const USUAL_RETRANSMISSIONS = 3;
+
+/** Callers that merely lack a further connection lose no request, so the name of a state does not tell them apart. */
+const RECONNECTING = ' reconnecting';
+
+const NONE: ClientConnections = { open: [], closed: [] };
 
 /** What a replica does with a caller's packets. Only `unanswered` ones are retransmitted. */
 type Reaction = 'answered' | 'refused' | 'unanswered' | 'paused';
 
 export class CallerConnections {
-  /** Called when a connection has changed `lag`. */
-  onChange: (() => void) | undefined = undefined;
-  /** The last result of `lag`. */
-  private known = '';
+  /** The last result of `lagOf` for each caller. */
+  private readonly known = new Map<ProcessId, string>();
   /** The latest incarnation of each caller that reports its connections. */
   private readonly clients = new Map<ProcessId, StoreClient>();
+  private readonly context: StoreContext;
   private readonly cluster: Cluster;
   private readonly replicas: ReplicaSet;
 
-  constructor(cluster: Cluster, replicas: ReplicaSet) {
-    this.cluster = cluster;
+  constructor(context: StoreContext, replicas: ReplicaSet) {
+    this.context = context;
+    this.cluster = context.cluster;
     this.replicas = replicas;
   }
 
@@ -38,19 +43,18 @@ export class CallerConnections {
     let name = '';
     let isReconnecting = false;
     for (const caller of this.clients.keys()) {
-      const { open, closed } = this.connectionsOf(caller) ?? NONE;
-      for (const replica of open) if (this.isStalled(caller, replica)) name += ` ${caller} keeps ${replica}`;
-      if (open.length === 0 && closed.length > 0) name += ` ${caller} has none`;
-      isReconnecting ||= closed.some((replica) => this.isUsable(caller, replica));
+      const lag = this.lagOf(caller);
+      if (lag === RECONNECTING) isReconnecting = true;
+      else if (lag !== '') name += ` ${caller}${lag}`;
     }
-    this.known = isReconnecting ? `${name} reconnecting` : name;
-    return this.known;
+    return isReconnecting ? name + RECONNECTING : name;
   }
 
   /** See `ClientPlan.connectionsChanged`. */
-  changed(): void {
-    const { known, onChange } = this;
-    if (onChange !== undefined && this.lag() !== known) onChange();
+  changed(caller: ProcessId): void {
+    const { trace, kernel, spec } = this.context;
+    const known = this.known.get(caller) ?? '';
+    if (this.lagOf(caller) !== known) trace.publish({ kind: 'connections', time: kernel.now, service: spec.name });
   }
 
   /** Whether a caller has yet to send anything to a silent replica. The timeout of its connection starts only then. */
@@ -71,6 +75,15 @@ export class CallerConnections {
       if (connections?.isSticky) name += ` ${caller} at ${connections.open}`;
     }
     return name;
+  }
+
+  private lagOf(caller: ProcessId): string {
+    const { open, closed } = this.connectionsOf(caller) ?? NONE;
+    let lag = open.length === 0 && closed.length > 0 ? ' has none' : '';
+    for (const replica of open) if (this.isStalled(caller, replica)) lag += ` keeps ${replica}`;
+    if (closed.some((replica) => this.isUsable(caller, replica))) lag += RECONNECTING;
+    this.known.set(caller, lag);
+    return lag;
   }
 
   private connectionsOf(caller: ProcessId): ClientConnections | undefined {
@@ -98,5 +111,3 @@ export class CallerConnections {
     return cluster.isRunning(to) ? 'answered' : 'paused';
   }
 }
-
-const NONE: ClientConnections = { open: [], closed: [] };

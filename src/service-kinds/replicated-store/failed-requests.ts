@@ -10,7 +10,9 @@ import type { RequestProtocol } from '../../engine/service-runtime/request-gate/
 
 export const storeRequests: RequestProtocol = {
   idOf: (_server, _from, message) =>
-    isStoreRequest(message) && message.operation !== HEALTH_CHECK.operation ? message.operation : undefined,
+    isStoreRequest(message) && message.operation !== HEALTH_CHECK.operation && !message.isForwarded
+      ? message.operation
+      : undefined,
   keyOf: (request) => (request as StoreRequest).command.key,
   fail({ environment, from, message, evidence }) {
     const { operation, attempt } = message as StoreRequest;

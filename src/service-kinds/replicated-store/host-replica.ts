@@ -7,7 +7,12 @@
  * request.
  */
 
-import { isStoreRequest, responseBytes, type StoreResponse } from '../../algorithms/client-library/store-messages.ts';
+import {
+  isForwardedRequest,
+  isStoreRequest,
+  responseBytes,
+  type StoreResponse,
+} from '../../algorithms/client-library/store-messages.ts';
 import type { ConsensusConfig, Grounds, LogObserver } from '../../algorithms/consensus/consensus.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
@@ -32,7 +37,6 @@ import type { LogObservation, NodeId } from '../../engine/kernel/observation.ts'
 import type { Trace } from '../../engine/kernel/trace.ts';
 import { createCheckpoints } from './checkpoints.ts';
 import { noteLoad, watchLoadOfLate } from './expected-latency.ts';
-import { type ForwardedAnswer, isForwardedRequest } from './forwarding/forward-messages.ts';
 import { meterReplicas } from './protocol-metrics.ts';
 import { createSchemeReplica } from './scheme-replica.ts';
 import { createStoreReplica, type StoreReplica } from './store-replica.ts';
@@ -218,7 +222,7 @@ export function replicaCosts(
   const message = costOf(spec.messageCost, 'serial', seed, `cpu/${process}/message`);
   const receive = spec.receiveCost && costOf(spec.receiveCost, 'serial', seed, `cpu/${process}/receive`);
   return {
-    cost: (received) => (isRequest(received) || isForwardedRequest(received) ? request() : message()),
+    cost: (received) => (isRequest(received) ? request() : message()),
     sending: { send: message, receive, peers, isRequest: spec.forwarding && isForwardedRequest },
   };
 }
@@ -235,15 +239,8 @@ function costOf(spec: DistributionSpec, thread: MessageCost['thread'], seed: num
 
 /** A full CPU queue: clients are told, messages of the protocol are dropped, which it takes for a slow network. */
 export function refuseRequest(from: ProcessId, message: Message, environment: Environment<Message, unknown>): void {
-  const answer = { status: 'overload' } as const;
-  const bytes = responseBytes(0);
-  if (isStoreRequest(message)) {
-    const { operation, attempt } = message;
-    const response: StoreResponse = { kind: 'store/response', operation, attempt, answer };
-    environment.send(from, response, bytes);
-  } else if (isForwardedRequest(message)) {
-    const { id, attempt } = message;
-    const response: ForwardedAnswer = { kind: 'store/forward-answer', id, attempt, answer, bytes };
-    environment.send(from, response, bytes);
-  }
+  if (!isStoreRequest(message)) return;
+  const { operation, attempt } = message;
+  const response: StoreResponse = { kind: 'store/response', operation, attempt, answer: { status: 'overload' } };
+  environment.send(from, response, responseBytes(0));
 }

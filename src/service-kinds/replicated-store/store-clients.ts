@@ -73,7 +73,8 @@ export function replicasNear(cluster: Cluster, client: ProcessId, replicas: read
 }
 
 /** Throws a RangeError for an unknown client library. */
-export function storeClients({ cluster, spec }: StoreContext, replicas: ReplicaSet): StoreClients {
+export function storeClients(context: StoreContext, replicas: ReplicaSet): StoreClients {
+  const { cluster, spec } = context;
   const createLibrary = clientFactory(spec.clientLibrary);
   const scheme = replicationSchemes.get(spec.consensus);
   const entryPoints = entryPointsOf(spec);
@@ -83,12 +84,12 @@ export function storeClients({ cluster, spec }: StoreContext, replicas: ReplicaS
     !replicas.started.has(node) || replicas.shuttingDown.has(node) || spec.spares.includes(node);
   const connect: StoreClients['connect'] = (from, replica, timeout) =>
     connectToReplica(cluster, from, replica, timeout);
-  const callers = new CallerConnections(cluster, replicas);
+  const callers = new CallerConnections(context, replicas);
   const nameOf = (replica: ProcessId): string => cluster.topology.nodes[cluster.nodeOf(replica)].name;
-  const connectionsChanged = (): void => callers.changed();
   const completePlan = (self: ProcessId, plan: ClientPlan): ClientPlan => {
     const standby = plan.replicas.filter((replica) => isStandby(cluster.nodeOf(replica)));
     const isForwarded = spec.forwarding !== undefined && plan.followsRedirects !== true;
+    const connectionsChanged = (): void => callers.changed(self);
     const own: ClientPlan = Object.assign({}, plan, { standby, isForwarded, nameOf, connectionsChanged });
     if ((plan.retry.on ?? plan.retry.backoffAfter) !== undefined)
       Object.assign(own, { connect: (replica: ProcessId) => connect(cluster.nodeOf(self), replica) });

@@ -61,7 +61,6 @@ export function storeExtrapolator(
   // A sample has no metric of single keys, so drawn keys can stand for the writes of a single client, as in an idle skip.
   const mayDrawKeys = !hasLog && direct !== undefined && users.length === 1 && mayWriteKeys(world);
   return (context) => {
-    for (const { callers } of shards) callers.onChange = context.wake;
     const steady = mayDrawKeys && context.isSample ? withDrawnKeys(service, shards[0], direct, world) : service;
     return { ...steadyStateExtrapolator(steady, world, context), skew };
   };

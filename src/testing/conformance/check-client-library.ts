@@ -8,7 +8,9 @@ import type {
   StoreOperation,
 } from '../../algorithms/client-library/client-library.ts';
 import {
+  isPing,
   isStoreRequest,
+  pong,
   type StoreAnswer,
   type StoreRequest,
   type StoreResponse,
@@ -188,6 +190,7 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
     },
     cancelTimer: (id) => void timers.delete(id),
     send(to, message) {
+      if (library.needsForwarding && isPing(message)) return later(MILLISECOND, () => client.receive(to, pong(true)));
       demand(isStoreRequest(message), `sends ${message.kind}, which no store understands`);
       requests.push([now, to, message]);
       const fate = callFates[asked++] ?? 'answered';

@@ -140,8 +140,10 @@ const withPatroni: Replicate = (draw, service, system) => {
   return withMembers(draw, service, system, 1, 1).map((part) => ({ ...part, excludes: ['kill'] }));
 };
 
+/** Its own client tolerates no silent member. */
 const withEtcd: Replicate = (_, { nodes, entry }) => {
-  Object.assign(entry, { product: 'etcd', settings: { 'heartbeat-interval': 300, 'election-timeout': 1500 } });
+  const settings = { 'heartbeat-interval': 300, 'election-timeout': 1500 };
+  Object.assign(entry, { product: 'etcd', settings, clientLibrary: 'session-client' });
   return [needing(nodes, majorityOf(nodes.length), 'down')];
 };
 

@@ -2,7 +2,7 @@
  * What an acknowledgement means in a scheme that may lose writes in a failover. Even an asynchronous primary keeps an
  * acknowledged write through its own restart, and a semi-synchronous one waits for its backups until its timeout, but no longer.
  */
-import { isStoreResponse } from '../../../algorithms/client-library/store-messages.ts';
+import { isOwnResponse } from '../../../algorithms/client-library/store-messages.ts';
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import type { LogMessage } from '../../../algorithms/replication/log-messages.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
@@ -47,7 +47,7 @@ function watchStore(
   const badDisks = new Set<NodeId>();
 
   trace.subscribe('message', ({ time, type, from, fromNode, message }) => {
-    if (type !== 'send' || !isStoreResponse(message) || nodeOfReplica?.(from) === undefined) return;
+    if (type !== 'send' || !isOwnResponse(message) || nodeOfReplica?.(from) === undefined) return;
     const position = 'position' in message.answer ? message.answer.position : undefined;
     if (position === undefined) return;
     latest.set(from, position);

@@ -3,7 +3,7 @@
  * failovers may lose writes, so it checks the options that linearizability does not.
  */
 
-import { isStoreRequest, isStoreResponse } from '../../../algorithms/client-library/store-messages.ts';
+import { isOwnResponse, isStoreRequest } from '../../../algorithms/client-library/store-messages.ts';
 import type { LogPosition } from '../../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import type { KeyValueCommand, Value } from '../../../algorithms/state-machine/key-value-command.ts';
@@ -70,7 +70,7 @@ function watchStore(
       commands.set(`${from}/${message.operation}`, message.command);
       if (commands.size > CALLS_MAX) commands.delete(commands.keys().next().value as string);
     }
-    if (type !== 'send' || !isStoreResponse(message) || message.answer.status !== 'ok') return;
+    if (type !== 'send' || !isOwnResponse(message) || message.answer.status !== 'ok') return;
     const command = commands.get(`${to}/${message.operation}`);
     if (command === undefined || nodeOfReplica?.(from) === undefined) return;
     const { value, position } = message.answer;

@@ -2,7 +2,7 @@
  * For replication schemes with a log and a configuration service: what a replica knew when it answered a call on a key in question. A key is *dirty* at a
  * replica whose log has an update of it that the replica does not know to be committed.
  */
-import { isStoreRequest, isStoreResponse } from '../../../algorithms/client-library/store-messages.ts';
+import { isOwnResponse, isStoreRequest, isStoreResponse } from '../../../algorithms/client-library/store-messages.ts';
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import {
   NO_CONFIGURATION,
@@ -55,7 +55,7 @@ export function tellAnswers(run: RecordedRun): TraceLine[] {
       calls.set(`${from}/${message.operation}`, message.command);
       known.commands.set(commandDigest(message.command), message.command);
     }
-    if (type !== 'send' || !isStoreResponse(message) || !('value' in message.answer)) return [];
+    if (type !== 'send' || !isOwnResponse(message) || !('value' in message.answer)) return [];
     const command = calls.get(`${to}/${message.operation}`);
     if (command === undefined || !isTold(command.key)) return [];
     const grounds = command.op === 'read' ? groundsOfRead(known, about, command.key) : holdersOf(known, command);

@@ -13,7 +13,6 @@ import {
 import type { Environment, ProcessId, TimerId } from '../../../algorithms/environment.ts';
 import { firstId } from '../../../algorithms/incarnation.ts';
 import { MILLISECOND, type Micros } from '../../../core/time.ts';
-import type { ForwardedAnswer, ForwardedRequest } from './forward-messages.ts';
 
 /** The timers of protocols and schemes are not negative, and that of leases is −1. */
 export const FORWARDING_TIMER: TimerId = -2;
@@ -79,8 +78,8 @@ export class Forwarder {
     this.environment.setTimer(FORWARDING_TIMER, LOOK_EVERY);
   }
 
-  answered({ id, attempt, answer, bytes }: ForwardedAnswer): void {
-    const entry = this.open.get(id);
+  answered({ operation, attempt, answer, bytes = responseBytes(0) }: StoreResponse): void {
+    const entry = this.open.get(operation);
     const isResult = 'value' in answer;
     if (entry === undefined || (!isResult && attempt !== entry.sends)) return;
     if (isResult) this.host.relayed();
@@ -104,7 +103,8 @@ export class Forwarder {
       return;
     }
     const { command } = entry.request;
-    const message: ForwardedRequest = { kind: 'store/forward', id: entry.id, attempt: ++entry.sends, command };
+    const attempt = ++entry.sends;
+    const message: StoreRequest = { kind: 'store/request', operation: entry.id, attempt, command, isForwarded: true };
     this.held.delete(entry);
     this.environment.send(to, message, requestBytes(command));
   }
@@ -139,7 +139,7 @@ export class Forwarder {
 
   private end(entry: OpenRequest, answer: StoreAnswer, bytes: number): void {
     const { operation, attempt } = entry.request;
-    const response: StoreResponse = { kind: 'store/response', operation, attempt, answer };
+    const response: StoreResponse = { kind: 'store/response', operation, attempt, answer, isRelayed: true };
     const sent: StoreResponse = this.mayHaveEffect(entry) ? { ...response, mayHaveEffect: true } : response;
     this.remove(entry);
     this.environment.send(entry.client, sent, bytes);

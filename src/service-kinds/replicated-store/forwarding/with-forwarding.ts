@@ -9,7 +9,6 @@ import {
   isStoreResponse,
   pong,
   responseBytes,
-  SHUTDOWN_NOTICE,
   type StoreRequest,
   type StoreResponse,
 } from '../../../algorithms/client-library/store-messages.ts';
@@ -17,7 +16,6 @@ import type { Environment, Message, ProcessId } from '../../../algorithms/enviro
 import { overrideEnvironment } from '../../../algorithms/override-environment.ts';
 import type { SchemeReplica } from '../../../algorithms/replication/replication.ts';
 import type { StoreReplica } from '../store-replica.ts';
-import { type ForwardedAnswer, isForwardedAnswer, isForwardedRequest } from './forward-messages.ts';
 import { FORWARDING_TIMER, Forwarder, type ForwardingHost, type Redirect } from './forwarder.ts';
 
 export interface ForwardingPlan extends Pick<ForwardingHost, 'timeout' | 'mayDuplicate' | 'relayed'> {
@@ -38,12 +36,12 @@ export function withForwarding<Replica extends StoreReplica | SchemeReplica>(
   let offered: { readonly client: ProcessId; readonly operation: number; redirect?: Redirect } | undefined;
 
   function respond(to: ProcessId, response: StoreResponse, bytes: number): void {
-    const { operation, attempt, answer } = response;
+    const { operation, answer } = response;
     if (answer.status === 'not-leader' && to === offered?.client && operation === offered.operation) {
       offered.redirect = { to: answer.leader };
     } else if (plan.isReplica(to)) {
-      const forwarded: ForwardedAnswer = { kind: 'store/forward-answer', id: operation, attempt, answer, bytes };
-      environment.send(to, forwarded, bytes);
+      const withSize: StoreResponse = { ...response, bytes };
+      environment.send(to, withSize, bytes);
     } else environment.send(to, response, bytes);
   }
 
@@ -73,20 +71,19 @@ export function withForwarding<Replica extends StoreReplica | SchemeReplica>(
     const redirect = offer(client, request);
     if (redirect === undefined) return;
     if (!plan.takesRequests()) {
-      environment.send(client, SHUTDOWN_NOTICE, responseBytes(0));
+      // A client that keeps connections closes this one, as after an HTTP/2 GOAWAY.
+      environment.send(client, pong(false), responseBytes(0));
       refuse(client, request, redirect);
     } else if (redirect.to === undefined && request.requiresLeader) refuse(client, request, redirect);
     else forwarder.add(client, request, redirect);
   }
 
+  const mayForward = (client: ProcessId, { operation, isForwarded }: StoreRequest): boolean =>
+    isForwarded === undefined && operation !== HEALTH_CHECK.operation && !plan.followsRedirects(client);
+
   function receive(from: ProcessId, message: Message): void {
-    if (isStoreRequest(message) && message.operation !== HEALTH_CHECK.operation && !plan.followsRedirects(from)) {
-      serve(from, message);
-    } else if (isForwardedRequest(message)) {
-      const { id: operation, attempt, command } = message;
-      const request: StoreRequest = { kind: 'store/request', operation, attempt, command };
-      replica.receive(from, request);
-    } else if (isForwardedAnswer(message)) forwarder.answered(message);
+    if (isStoreRequest(message) && mayForward(from, message)) serve(from, message);
+    else if (isStoreResponse(message)) forwarder.answered(message);
     else if (isPing(message)) environment.send(from, pong(plan.takesRequests()), responseBytes(0));
     else replica.receive(from, message);
   }

@@ -210,6 +210,7 @@ export class ChangeWatch {
     trace.subscribe('reconfiguration', ({ service }) => this.disturb(nodesOf(service)));
     trace.subscribe('disk', ({ node }) => this.disturb([node]));
     trace.subscribe('alert', () => this.change());
+    trace.subscribe('connections', () => this.change());
     // The other effects of a repair publish observations of their own.
     trace.subscribe('repair', ({ cured = [], nodes }) => (cured.length > 0 ? this.disturb(nodes) : this.change()));
     trace.subscribe('maintenance', ({ node }) => (node === undefined ? this.change() : this.disturb([node])));

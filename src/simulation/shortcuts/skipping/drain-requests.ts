@@ -50,7 +50,9 @@ export function createRequestDrain(
 
   /** Requests are answered, so the held ones may count as answered. */
   const isServed = (): boolean =>
-    faults.inert() && services.every((service) => service.converged === undefined || service.converged() !== undefined);
+    faults.inert() &&
+    services.every((service) => service.converged === undefined || service.converged() !== undefined) &&
+    !services.some((service) => service.laggingConnections?.());
   const isWorthIt = (end: Micros): boolean => {
     for (const load of loads) load.suspend();
     monitoring?.suspend();

@@ -34,3 +34,17 @@ algorithms:
           }
         control: { clients.users.retry: none }
         expect: [availability.requests == 100%, control.availability.requests < 95%]
+  etcd-client:
+    own:
+      # Without keep-alive, the follower keeps a third of the requests for the last 8 s of 10.
+      - title: drops a silent member only with keep-alive
+        set:
+          faults: [{ crash: a follower of store, at: 2s }]
+          topology.nodes: 3
+          services.store.clientLibrary: { etcd-client: { keepAliveTime: 10s, keepAliveTimeout: 3s } }
+        control: { services.store.clientLibrary: etcd-client }
+        expect: [availability.requests == 100%, control.availability.requests < 85%]
+    weaknesses:
+      # A follower's forwarding adds 10 ms.
+      remembers the leader: &forwarded [latency.users.write.p99 < 35ms, availability.requests == 100%]
+      finds the leader after two failovers: *forwarded
