@@ -11,7 +11,7 @@ services:
 clients:
   writer: {kind: probe, target: db, every: 100ms, timeout: 500ms}
 faults: [${faults}]
-verify: {logs: true, linearizability: true}`,
+verify: {logs: true, linearizability: true, steadyLeader: true}`,
     seed,
   );
   expect(result.violations).toEqual([]);

@@ -34,9 +34,9 @@ interface Opinion {
   readonly vote: Vote | undefined;
 }
 
-export type ElectionMessage = Question | Opinion;
+export type SentinelMessage = Question | Opinion;
 
-export interface ElectionPlan {
+export interface SentinelElectionPlan {
   /** All Sentinels of the group, including this one. */
   readonly sentinels: readonly ProcessId[];
   /** How many of them must take the leader for down. */
@@ -46,7 +46,7 @@ export interface ElectionPlan {
 }
 
 /** The part of the state that is on the disk. */
-export interface Ballot {
+export interface SentinelBallot {
   readonly term: number;
   readonly epoch: number;
   readonly vote: Vote | undefined;
@@ -84,19 +84,19 @@ export const sentinelsNeeded = (count: number, quorum: number): number => Math.m
 
 export class SentinelElection {
   private readonly environment: Environment<Message, unknown>;
-  private readonly plan: ElectionPlan;
+  private readonly plan: SentinelElectionPlan;
   private readonly peers = new Map<ProcessId, Peer>();
-  private ballot: Ballot = { term: 0, epoch: 0, vote: undefined };
+  private ballot: SentinelBallot = { term: 0, epoch: 0, vote: undefined };
   private attempt: Attempt | undefined;
   /** This Sentinel starts no failover before then. */
   private nextAttemptAt: Micros = NEVER;
 
-  constructor(environment: Environment<Message, unknown>, plan: ElectionPlan) {
+  constructor(environment: Environment<Message, unknown>, plan: SentinelElectionPlan) {
     this.environment = environment;
     this.plan = plan;
   }
 
-  recover(ballot: Ballot): void {
+  recover(ballot: SentinelBallot): void {
     this.ballot = ballot;
   }
 
@@ -126,7 +126,7 @@ export class SentinelElection {
   }
 
   /** `isDown`: this Sentinel's own opinion of the leader. */
-  receive(from: ProcessId, message: ElectionMessage, isDown: boolean): void {
+  receive(from: ProcessId, message: SentinelMessage, isDown: boolean): void {
     const peer = this.peers.get(from);
     if (peer === undefined || message.term !== this.ballot.term) return;
     if (message.kind === 'sentinel/ask') {
@@ -223,7 +223,7 @@ export class SentinelElection {
     }
   }
 
-  private send(to: ProcessId, message: ElectionMessage): void {
+  private send(to: ProcessId, message: SentinelMessage): void {
     this.environment.send(to, message, CONFIGURATION_BYTES);
   }
 }

@@ -12,9 +12,14 @@ import type { Environment, Message, Process, ProcessId, Recovered, TimerId } fro
 import { CONFIGURATION_BYTES, NO_CONFIGURATION, type StoreConfiguration } from './configuration.ts';
 import type { GroupMessage, GroupOptions, RoleChangeDelays } from './group-contract.ts';
 import { longestPromotion } from './role-change.ts';
-import { type Ballot, type ElectionMessage, type ElectionPlan, SentinelElection } from './sentinel-election.ts';
+import {
+  type SentinelBallot,
+  SentinelElection,
+  type SentinelElectionPlan,
+  type SentinelMessage,
+} from './sentinel-election.ts';
 
-export interface SentinelPlan extends ElectionPlan {
+export interface SentinelPlan extends SentinelElectionPlan {
   readonly configurationService: ProcessId;
   readonly options: Pick<Required<GroupOptions>, 'heartbeatInterval' | 'failureTimeout' | 'closedTimeout'> &
     RoleChangeDelays;
@@ -45,13 +50,13 @@ export class Sentinel implements Process {
   }
 
   start({ records }: Recovered): void {
-    if (records.length > 0) this.election.recover(records[0] as Ballot);
+    if (records.length > 0) this.election.recover(records[0] as SentinelBallot);
     this.fetchConfiguration();
     this.drawPingPhase();
   }
 
   receive(from: ProcessId, received: Message): void {
-    const message = received as GroupMessage | ElectionMessage;
+    const message = received as GroupMessage | SentinelMessage;
     if (message.kind === 'configuration/is') {
       this.adopt(message.configuration);
     } else if (message.kind === 'group/pong') {
