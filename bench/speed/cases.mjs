@@ -43,6 +43,13 @@ const commandRow = (group, subject, file, parameters) => ({
   parameters: { command: 'run', file: join(ROOT, file), warm: false, repeats: 1, ...parameters },
 });
 
+/** A year of `product: etcd` with the session client, and with its own. */
+function besideSessionClient(subject, file, store) {
+  const row = (client, words) => commandRow(`etcd, ${subject}`, client, `${SCENARIOS}/${file}`, { words });
+  const earlier = row('session-client', ['--set', `services.${store}.clientLibrary=session-client`]);
+  return [earlier, { ...row('etcd-client', []), beside: earlier }];
+}
+
 function longScenarioRows(quick) {
   const row = (name, file, parameters) => commandRow('long scenarios', name, file, parameters);
   const shop = { ...row('shop: run', 'scenarios/shop.yaml'), onOtherNode: true };
@@ -64,6 +71,8 @@ function longScenarioRows(quick) {
     shop,
     ...inFolder('template', 'scenarios/templates'),
     ...inFolder('ordinary', `${SCENARIOS}/ordinary`),
+    ...besideSessionClient('crashes', 'etcd-crashes.yaml', 'db'),
+    ...besideSessionClient('two regions', 'ordinary/two-regions-etcd.yaml', 'config'),
     large('twelve', 'run'),
     large('twelve', 'compare', { command: 'compare' }),
     ten,
