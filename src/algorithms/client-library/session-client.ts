@@ -198,7 +198,8 @@ class SessionClient {
     this.bySlot[slot] = operation;
     this.retrier.called?.(now);
     this.observer.invoked(operation);
-    this.attempt(operation);
+    if (demand.via === undefined) this.attempt(operation);
+    else this.attemptAt(operation, demand.via);
   }
 
   private commandFor(f: OperationName, key: string, id: number, slot: number, demand: Demand): KeyValueCommand {

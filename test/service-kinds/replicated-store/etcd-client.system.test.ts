@@ -173,6 +173,15 @@ describe('its settings', () => {
     expect(problemsOf(textOf({ store })).map((problem) => problem.message)).toEqual([expect.stringMatching(message)]);
   });
 
+  it('leave a scripted call to the member that it names', () => {
+    const result = runText(`duration: 10s
+services: {db: {kind: replicated-store, product: etcd, instances: 3}}
+clients:
+  users: {target: db, retry: none, operations: [{at: 4s, write: k, via: db-2}, {at: 5s, read: k, via: db-2}, {at: 6s, read: k, via: db-2}]}
+faults: [{crash: db-1, at: 0s}]`);
+    expect(result.availability.requests).toBe(1);
+  });
+
   it('leave a call through a name to that name', () => {
     const metrics = runMetrics(
       runText(`duration: 30s
