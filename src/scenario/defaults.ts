@@ -54,7 +54,7 @@ export const DEFAULTS = {
     'an assumption. With three replicas, a write then costs its leader 100 us and two messages, 140 us in all; 40us gives the 180 us of etcd 3.6',
   ),
   queueLimit: of('5000', 'etcd 3.6 refuses requests once 5000 committed entries wait to be applied'),
-  forwardingTimeout: of('7s', 'etcd: 5 s and two election timeouts'),
+  forwardingTimeout: of('7s', 'etcd 3.6: 5 s and two election timeouts'),
   probeEvery: of('1s', 'short enough to notice a failover, and long enough to simulate a year'),
   probeTimeout: of('1s', 'users experience a request that takes a second as a failure'),
   clientTimeout: of('5s', 'etcdctl 3.6: --command-timeout'),

@@ -25,7 +25,7 @@ export interface KeepAlive {
   readonly timeout: Micros;
 }
 
-export interface ConnectionEvents {
+export interface EndpointEvents {
   /** A connection has opened, closed or resumed. */
   changed(): void;
   /** A keep-alive ping has timed out, so the requests in flight to the replica are lost. */
@@ -50,7 +50,7 @@ export class EndpointConnections {
   private readonly environment: Environment;
   private readonly random: RandomStream;
   private readonly keepAlive: KeepAlive | undefined;
-  private readonly events: ConnectionEvents;
+  private readonly events: EndpointEvents;
   private readonly all: readonly Connection[];
   private readonly byReplica: ReadonlyMap<ProcessId, Connection>;
   private current: ClientConnections;
@@ -60,7 +60,7 @@ export class EndpointConnections {
     environment: Environment,
     plan: { readonly replicas: readonly ProcessId[]; readonly first: number; readonly random: RandomStream },
     keepAlive: KeepAlive | undefined,
-    events: ConnectionEvents,
+    events: EndpointEvents,
   ) {
     this.environment = environment;
     this.random = plan.random;

@@ -11,7 +11,7 @@ import type { ReplicaSet, StoreContext } from './replica-set.ts';
 /** Packet loss alone seldom needs more tries. Together they take over a second. */
 const USUAL_RETRANSMISSIONS = 3;
 
-/** Callers that merely lack a further connection lose no request, so the name of a state does not tell them apart. */
+/** Callers that merely lack a further connection lose no request, so the name of a state does not list them. */
 const RECONNECTING = ' reconnecting';
 
 const NONE: ClientConnections = { open: [], closed: [] };

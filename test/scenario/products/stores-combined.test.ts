@@ -5,7 +5,8 @@ import { downSeconds, runText } from '../../engine/service-runtime/run-text.ts';
 describe.each([
   ['redis-sentinel', '{down-after-milliseconds: 4000}', 4, 7],
   ['patroni', '{ttl: 20, loop_wait: 4, retry_timeout: 5}', 15, 22],
-  ['etcd', '{heartbeat-interval: 500, election-timeout: 4000}', 2.5, 8],
+  // Its own client would keep the crashed member.
+  ['etcd, clientLibrary: session-client', '{heartbeat-interval: 500, election-timeout: 4000}', 2.5, 8],
 ])('%s', (product, settings, leastSeconds, mostSeconds) => {
   const db = `db: {kind: replicated-store, instances: 3, product: ${product}, settings: ${settings}}`;
 

@@ -52,7 +52,8 @@ describe('a lost packet', () => {
     [SEPARATE, 1, { a: 1612 }, []],
     [SEPARATE, 20, { a: 25_612 }, []],
     [SEPARATE, 26, {}, []],
-    [SHARED, 40, { a: 51_212 }, []],
+    // A shared connection adds its round trip of 4 ms to the 0.2 s.
+    [SHARED, 40, { a: 12 + 204 * 2 ** 8 }, []],
     [SHARED, 60, {}, [['disconnected 1', 100_010]]],
     [undefined, 20, {}, [['disconnected 1', 5010]]],
   ])('with %j, in a silence of %d s', (plan, seconds, server, caller) => {

@@ -28,7 +28,7 @@ describe('etcd with a dead member', () => {
       runScenario(
         compiled(`duration: 1min
 topology: {nodes: 4}
-services: {store: {kind: replicated-store, product: etcd, ${keys}}}
+services: {store: {kind: replicated-store, product: etcd, clientLibrary: session-client, ${keys}}}
 clients: {probes: {kind: probe, target: store, every: 1s}}
 faults: [{crash: n3, at: 5s}, ${fault}]`),
         1,
