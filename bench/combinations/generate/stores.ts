@@ -114,7 +114,7 @@ function add(draw: Draw, system: System, name: string, size: number, keys: Mappi
     ...placement,
     ...keys,
     transport: draw.maybe(0.25, () => 'datagram'),
-    forwarding: draw.maybe(hasLeader ? 0.2 : 0, () => true),
+    ...draw.maybe(hasLeader ? 0.2 : 0, () => ({ forwarding: true, forwardingTimeout: draw.maybe(0.4, () => '3s') })),
     restartInPlace: draw.maybe(0.1, () => ({ uniform: '1s..5s' })),
     ...draw.maybe(0.1, () => ({
       clientLibrary: draw.pick([...clientLibraries.values()].filter((each) => hasLeader || !each.needsForwarding)).name,
