@@ -1,6 +1,8 @@
 /** The contract between `main.ts` and a group of experiments with real programs, and the form of their measurements. */
 
 export interface RealProgram {
+  /** Default: the command. */
+  readonly name?: string;
   readonly command: string;
   /** The arguments with which it prints its version. */
   readonly versionArguments: readonly string[];
@@ -13,6 +15,8 @@ export interface RealMeasurement {
   readonly id: string;
   readonly product: string;
   readonly version: string;
+  /** The name and version of a store's driver. */
+  readonly driver?: string;
   readonly configuration: string;
   readonly fault: string;
   readonly metric: string;
@@ -29,6 +33,8 @@ export interface RealMeasurement {
 export interface RealExperiment
   extends Pick<RealMeasurement, 'id' | 'product' | 'configuration' | 'fault' | 'metric' | 'unit' | 'scenario'> {
   readonly program: RealProgram;
+  /** A store's driver. The client of a proxy is Node's own. */
+  readonly driver?: RealProgram;
   readonly trialCount: number;
   /** Starts the programs, measures once and stops them. `index` counts from 0. Rejects if the trial is void, whatever its result. */
   runTrial(index: number): Promise<number>;

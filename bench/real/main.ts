@@ -3,7 +3,8 @@
  *
  * Exits with 0 if all trials have ended, 1 if one has failed, 2 on wrong usage or if a program is missing, and 130 on Ctrl-C.
  */
-import { availableParallelism, getPriority, loadavg } from 'node:os';
+import { statfsSync } from 'node:fs';
+import { availableParallelism, getPriority, loadavg, tmpdir } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { ExperimentGroup, RealExperiment } from './experiment.ts';
 import { GROUPS } from './groups.ts';
@@ -14,6 +15,8 @@ import { isHit, readComparisons } from './score.ts';
 import { readStored, writeStored } from './stored.ts';
 
 const PARALLEL_MAX = 32;
+/** The type of a file system in memory, from statfs(2). */
+const TMPFS_MAGIC = 0x01021994;
 const USAGE = `usage: npm run validate:real -- [--only PATTERN] [--parallel N] [--write | --predict]
   --only PATTERN  the experiments whose id matches this regular expression
   --parallel N    trials at a time (default 2)
@@ -65,16 +68,21 @@ async function measure(groups: readonly ExperimentGroup[], chosen: readonly Real
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(130));
   // Debian installs servers here, which is not on the path of every user.
   process.env.PATH = `${process.env.PATH}:/usr/sbin`;
-  const missing = [...new Set(chosen.map(({ program }) => program))].filter(
-    (program) => versionOf(program) === undefined,
-  );
+  const missing = [
+    ...new Set(chosen.flatMap(({ program, driver }) => (driver ? [program, driver] : [program]))),
+  ].filter((program) => versionOf(program) === undefined);
   if (missing.length > 0)
-    refuse(missing.map(({ command, packages }) => `${command} is missing: apt-get install ${packages}`).join('\n'));
+    refuse(
+      missing
+        .map(({ command, name = command, packages }) => `${name} is missing: apt-get install ${packages}`)
+        .join('\n'),
+    );
 
   const results = await runTrials(chosen, usage.parallel);
   if (results.size < chosen.length) process.exitCode = 1;
   const machine = `${availableParallelism()} cores with a load average of ${loadavg()[1].toFixed(0)}`;
-  const conditions = `loopback; ${usage.parallel} trials at a time at nice ${getPriority()}, on ${machine}`;
+  const data = statfsSync(tmpdir()).type === TMPFS_MAGIC ? '; data in memory' : '';
+  const conditions = `loopback; ${usage.parallel} trials at a time at nice ${getPriority()}, on ${machine}${data}`;
   if (usage.write) {
     for (const group of groups) writeStored(group, 'measured', measurementsOf(group, results, conditions));
     for (const group of groups) storePredictions(group, [...results.keys()]);

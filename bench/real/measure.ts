@@ -49,7 +49,7 @@ export async function runTrials(experiments: readonly RealExperiment[], parallel
 export function measurementsOf(group: ExperimentGroup, results: Trials, conditions: string): RealMeasurement[] {
   const { measured, predicted } = readStored(group);
   return group.experiments.flatMap((experiment): RealMeasurement[] => {
-    const { id, product, configuration, fault, metric, unit, scenario, program } = experiment;
+    const { id, product, configuration, fault, metric, unit, scenario, program, driver } = experiment;
     const before = measured.filter((each) => each.id === id);
     const trials = results.get(experiment);
     if (trials === undefined) return before;
@@ -60,6 +60,7 @@ export function measurementsOf(group: ExperimentGroup, results: Trials, conditio
         id,
         product,
         version,
+        driver: driver && `${driver.name} ${versionOf(driver)}`,
         configuration,
         fault,
         metric,

@@ -2,14 +2,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chartToSvg } from '../../src/report/chart-formats.ts';
+import { markdownTable } from '../validation/markdown-table.ts';
 import { projectRoot } from '../validation/project-root.ts';
 import { replaceBlock } from '../validation/replace-block.ts';
 import { mean } from '../validation/statistics.ts';
 import { comparisonChart } from './chart.ts';
 import { type Comparison, isHit } from './score.ts';
-
-const table = (rows: readonly (readonly unknown[])[]): string =>
-  [rows[0], rows[0].map(() => '---'), ...rows.slice(1)].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 
 const short = (value: number): number => Number(value.toFixed(value < 1 ? 2 : value < 100 ? 1 : 0));
 const real = ({ trials }: Comparison): string =>
@@ -28,20 +26,23 @@ function scores(all: readonly Comparison[]): string {
   const products = [...new Set(all.map(({ product }) => product))].map((name) =>
     all.filter(({ product }) => product === name),
   );
-  return table([
-    ['Product', 'Hits', 'Hits of those predicted before measuring'],
-    ...products.map((some) => [`${some[0].product} ${some[0].version}`, score(some), blindScore(some)]),
-    ['**All**', `**${score(all)}**`, `**${blindScore(all)}**`],
-  ]);
+  const rows = products.map((some) => {
+    const [{ product, version, driver = "Node's http" }] = some;
+    return [`${product} ${version}`, driver, score(some), blindScore(some)];
+  });
+  return markdownTable(
+    ['Product', 'Client', 'Hits', 'Hits of those predicted before measuring'],
+    [...rows, ['**All**', '', `**${score(all)}**`, `**${blindScore(all)}**`]],
+  );
 }
 
 const misses = (all: readonly Comparison[]): string =>
-  table([
+  markdownTable(
     ['Miss', 'Experiment', 'Metric', 'Real: mean (range)', 'Predicted'],
-    ...all
+    all
       .filter((each) => !isHitNow(each))
       .map((each, index) => [index + 1, each.id, metricOf(each), real(each), short(each.current.mean)]),
-  ]);
+  );
 
 /** The data file with every prediction, which the site renders. */
 function values(all: readonly Comparison[]): string {

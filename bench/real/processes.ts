@@ -1,10 +1,11 @@
 /** The processes and the folder of one trial. Only processes that a trial has started are signalled, and none outlives this program. */
-import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, type SpawnOptions, spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 
 export const HOST = '127.0.0.1';
 
@@ -40,6 +41,14 @@ export class Sandbox {
     for (const cleanup of this.cleanups) cleanup();
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 10 });
   }
+}
+
+const COMMAND_MS = 10_000;
+
+/** Runs a short command, and gives the lines that it prints. Rejects if it fails or hangs. */
+export async function linesOf(program: string, words: readonly string[]): Promise<string[]> {
+  const { stdout } = await promisify(execFile)(program, words, { timeout: COMMAND_MS });
+  return stdout.split(/\r?\n/).filter(Boolean);
 }
 
 /** The process and its descendants, parents first. Empty if it has ended. */

@@ -1,8 +1,9 @@
 /** Real measurements beside their predictions. */
+import type { Prediction } from '../validation/prediction.ts';
 import { mean } from '../validation/statistics.ts';
 import type { RealMeasurement } from './experiment.ts';
 import { GROUPS } from './groups.ts';
-import { type Prediction, readStored } from './stored.ts';
+import { readStored } from './stored.ts';
 
 export const TOLERANCE = 0.2;
 

@@ -1,15 +1,9 @@
 /** The committed files of a group of experiments. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Prediction } from '../validation/prediction.ts';
 import { projectRoot } from '../validation/project-root.ts';
 import type { ExperimentGroup, RealMeasurement } from './experiment.ts';
-
-/** The mean and the standard deviation of a metric over simulated runs. */
-export interface Prediction {
-  readonly mean: number;
-  readonly deviation: number;
-  readonly runs: number;
-}
 
 interface StoredFiles {
   readonly measured: readonly RealMeasurement[];

@@ -1,6 +1,7 @@
 /** What the manual shows of the validation: the summary with the misses as Markdown, and all rows as a data file. */
 import type { Check, Figure, Tolerance } from './check.ts';
 import { formatValue } from './format-value.ts';
+import { markdownTable } from './markdown-table.ts';
 import { tabSeparated } from './tab-separated.ts';
 import type { Outcome, Verdict } from './verdict.ts';
 
@@ -15,12 +16,6 @@ const LABELS: Readonly<Record<Outcome, string>> = {
   'new miss': 'miss',
   uninformative: 'uninformative',
 };
-
-const line = (cells: readonly string[]): string =>
-  `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-
-const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
-  [head, head.map(() => '---'), ...rows].map(line).join('\n');
 
 const numbers = ({ figure, simulated, allowed }: Verdict): string[] => [
   formatExpected(figure),
@@ -53,7 +48,7 @@ export function summary(results: readonly CheckResult[], notYet: readonly string
     return [
       `### ${check.title}`,
       `Source: ${check.source}. ${[...new Set(reasons)].join(' ')}`,
-      table(
+      markdownTable(
         ['Metric', 'Expected', 'Simulated', 'Tolerance'],
         missed.map((each) => [each.figure.quantity, ...numbers(each)]),
       ),

@@ -2,6 +2,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -36,18 +37,12 @@ const SMALL_BACKLOG = 8;
 /** A trial is void if more than 2 % of its requests are sent later than this. It would measure the machine, not the proxy. */
 const LATE_MS = 100;
 
+/** Node's own client with its default agent, which keeps connections alive. */
 function request(port: number, path = '/'): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect(port, HOST);
-    const end = (isOk: boolean): void => {
-      clearTimeout(timer);
-      socket.destroy();
-      resolve(isOk);
-    };
-    const timer = setTimeout(end, CLIENT_TIMEOUT_MS, false);
-    socket.write(`GET ${path} HTTP/1.1\r\nHost: web\r\nConnection: close\r\n\r\n`);
-    socket.once('data', (head) => end(head.includes(' 200 ')));
-    socket.on('error', () => {}).once('close', () => end(false));
+    get({ host: HOST, port, path, signal: AbortSignal.timeout(CLIENT_TIMEOUT_MS) }, (response) => {
+      response.resume().once('close', () => resolve(response.complete && response.statusCode === 200));
+    }).on('error', () => resolve(false));
   });
 }
 

@@ -1,9 +1,10 @@
-/** Members of etcd, which reach each other through links. The writer uses the gRPC gateway. */
+/** Members of etcd, which reach each other through links. The driver has all members as its endpoints. */
 import type { ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts, HOST, type Sandbox, signalTree, until } from '../processes.ts';
+import { CLIENTV3 } from './driver.ts';
 import { openLink } from './link.ts';
 import { MEMBERS, type RealProduct } from './real-store.ts';
 
@@ -77,31 +78,38 @@ async function stallSyncs(sandbox: Sandbox, { pid }: ChildProcess, ms: number): 
 
 export const etcd: RealProduct = {
   program: { command: 'etcd', versionArguments: ['--version'], packages: 'etcd-server strace' },
+  driver: CLIENTV3,
   async start(sandbox, configuration) {
     const [clients, peerPorts] = [await freePorts(MEMBERS), await freePorts(MEMBERS)];
     const peers = await Promise.all(peerPorts.map((port) => openLink(sandbox, port)));
     const fronts = await Promise.all(clients.map((port) => openLink(sandbox, port)));
     const ports = clients.map((client, i) => ({ client, peer: peerPorts[i], advertised: peers[i].port }));
     const children = await startEtcd(sandbox, ports, configuration);
+    for (const [i, child] of children.entries()) child.once('exit', () => fronts[i].refuse());
     const ids = await Promise.all(clients.map(async (port) => (await statusOf(port)).header.member_id));
     const leads = async (port: number, member: number): Promise<number> => {
       if ((await statusOf(port)).leader !== ids[member]) throw new Error('a follower');
       return member;
     };
+    const impairPeers = (member: number, ms: number): void => {
+      // A member names its own address in the header of each connection that it opens.
+      const address = url(peers[member].port);
+      for (const [i, link] of peers.entries()) link.impair(ms, (head) => i === member || head.includes(address));
+    };
     return {
-      write: (member, id, timeoutMs) => post(fronts[member].port, '/v3/kv/put', { key: base64(`w${id}`) }, timeoutMs),
-      locate: () => Promise.any(fronts.map(({ port }, member) => leads(port, member))),
+      addresses: fronts.map(({ port }) => url(port)),
+      locate: () => Promise.any(clients.map(leads)),
       async written(member) {
         const range = { key: base64('w'), range_end: base64('x') };
         const { kvs } = await post<{ kvs: { key: string }[] }>(clients[member], '/v3/kv/range', range, 5000);
         return kvs.map(({ key }) => Number(Buffer.from(key, 'base64').toString().slice(1)));
       },
       signal: (member, signal) => signalTree(children[member], signal),
-      impairPeers(member, ms) {
-        // A member names its own address in the header of each connection that it opens.
-        for (const [i, link] of peers.entries()) link.impair(ms, i === member ? '' : url(peers[member].port));
+      impairPeers,
+      impairAll(member, ms) {
+        impairPeers(member, ms);
+        fronts[member].impair(ms);
       },
-      impairWriter: (member, ms) => fronts[member].impair(ms),
       stallDisk: (member, ms) => stallSyncs(sandbox, children[member], ms),
       switchOver: (member) =>
         post(clients[member], '/v3/maintenance/transfer-leadership', { targetID: ids[(member + 1) % MEMBERS] }, 5000),

@@ -25,6 +25,7 @@ export const STORE_GROUP: ExperimentGroup = {
       unit: metric === 'downtime' ? 's' : 'writes',
       scenario: `${FOLDER}/scenarios/${id}.yaml`,
       program: PRODUCTS[product].program,
+      driver: PRODUCTS[product].driver.library,
       trialCount: trials,
       runTrial: (index) => runTrial(PRODUCTS[product], readFileSync(configuration, 'utf8'), experiment, index),
     };

@@ -1,11 +1,10 @@
-/** HAProxy in front of three members of Patroni. The writer knows only the proxy. */
+/** HAProxy in front of three members of Patroni. The driver knows only the proxy. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../processes.ts';
-import { patroni } from './patroni.ts';
+import { connectionString, patroni } from './patroni.ts';
 import type { RealProduct } from './real-store.ts';
-import { POSTGRES, poolOf } from './wire.ts';
 
 const PATRONI_FILE = 'bench/real/stores/scenarios/configs/patroni-20s.yaml';
 /** HAProxy takes the standbys for healthy until their first checks, which it spreads over one interval. */
@@ -17,6 +16,7 @@ export const haproxyPatroni: RealProduct = {
     versionArguments: ['-v'],
     packages: `haproxy ${patroni.program.packages}`,
   },
+  driver: patroni.driver,
   async start(sandbox, configuration) {
     const store = await patroni.start(sandbox, readFileSync(PATRONI_FILE, 'utf8'));
     const front = await freePort();
@@ -27,7 +27,6 @@ export const haproxyPatroni: RealProduct = {
     writeFileSync(file, text);
     sandbox.start('haproxy', 'haproxy', ['-db', '-f', file]);
     await sleep(FIRST_CHECKS_MS);
-    const ask = poolOf(sandbox, POSTGRES, front);
-    return { ...store, write: (_, id, timeoutMs) => ask(`INSERT INTO writes VALUES (${id})`, timeoutMs) };
+    return { ...store, addresses: [connectionString([front])] };
   },
 };

@@ -4,6 +4,8 @@ import { freePort, HOST, type Sandbox } from '../processes.ts';
 
 /** Takes the size of a chunk, and returns the milliseconds until it and all earlier chunks have passed. */
 export type Bandwidth = (bytes: number) => number;
+/** Selects connections by their first bytes. */
+type Selector = (head: string) => boolean;
 type Direction = 'to-server' | 'to-client';
 
 /** A timer that is late by less than this costs no bandwidth. */
@@ -20,9 +22,9 @@ export function sharedBandwidth(bytesPerSecond: number): Bandwidth {
 
 export interface Link {
   readonly port: number;
-  /** Delays each direction by `ms`; Infinity cuts and 0 heals. `marker`: only connections whose first bytes contain this text. */
-  impair(ms: number, marker?: string): void;
-  /** Reads one direction no faster than the bandwidth, so that the sender is held back. `marker`: as for `impair`. */
+  /** Delays each direction of the selected connections by `ms`; Infinity cuts and 0 heals. Default: all connections. */
+  impair(ms: number, selects?: Selector): void;
+  /** Reads one direction no faster than the bandwidth, so that the sender is held back. `marker`: only connections whose first bytes contain it. */
   limit(direction: Direction, bandwidth: Bandwidth, marker?: string): void;
   /** Refuses new connections, as the port of a server that has ended does. */
   refuse(): void;
@@ -65,7 +67,7 @@ function throttle(from: Socket, bandwidth: () => Bandwidth | undefined): void {
 
 export async function openLink(sandbox: Sandbox, target: number): Promise<Link> {
   const connections = new Map<Socket, { readonly server: Socket; flush(): void }>();
-  let impairment = { ms: 0, marker: '' };
+  let impairment: { readonly ms: number; readonly selects: Selector } = { ms: 0, selects: () => true };
   const limits = new Map<Direction, (head: string) => Bandwidth | undefined>();
   const listener = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: HOST, port: target, noDelay: true });
@@ -73,7 +75,7 @@ export async function openLink(sandbox: Sandbox, target: number): Promise<Link> 
     client.once('data', (chunk) => {
       head = chunk.toString('latin1');
     });
-    const delay = (): number => (head.includes(impairment.marker) ? impairment.ms : 0);
+    const delay = (): number => (impairment.selects(head) ? impairment.ms : 0);
     const directions = [forward(client, server, delay), forward(server, client, delay)];
     throttle(client, () => limits.get('to-server')?.(head));
     throttle(server, () => limits.get('to-client')?.(head));
@@ -91,8 +93,8 @@ export async function openLink(sandbox: Sandbox, target: number): Promise<Link> 
     limit: (direction, bandwidth, marker = '') =>
       limits.set(direction, (head) => (head.includes(marker) ? bandwidth : undefined)),
     refuse: () => listener.close(),
-    impair(ms, marker = '') {
-      impairment = { ms, marker };
+    impair(ms, selects = () => true) {
+      impairment = { ms, selects };
       for (const { flush } of connections.values()) flush();
     },
   };

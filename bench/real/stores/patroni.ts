@@ -1,16 +1,27 @@
-/** Three members of Patroni with PostgreSQL, and one etcd. All traffic of a member passes through links. */
+/** Three members of Patroni with PostgreSQL, and one etcd. All traffic between them passes through links. The driver has all members as its hosts. */
 import { execFileSync } from 'node:child_process';
 import { chownSync, existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { freePorts, HOST, type Sandbox, signalAll, signalTree, treeOf, until } from '../processes.ts';
+import { freePorts, HOST, linesOf, type Sandbox, signalAll, signalTree, treeOf, until } from '../processes.ts';
+import { PGX } from './driver.ts';
 import { post, startEtcd } from './etcd.ts';
 import { openLink } from './link.ts';
 import { MEMBERS, type RealProduct, type RealStore } from './real-store.ts';
-import { POSTGRES, poolOf } from './wire.ts';
 
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 const address = (port: number): string => `${HOST}:${port}`;
+
+/** Debian keeps the programs of the server off the path. Elsewhere, the folder is empty and the path is searched. */
+const programFolder = (): string =>
+  existsSync(DEBIAN_POSTGRES) ? join(DEBIAN_POSTGRES, readdirSync(DEBIAN_POSTGRES).at(-1)!, 'bin') : '';
+
+export const connectionString = (ports: readonly number[]): string =>
+  `postgres://postgres@${ports.map(address).join(',')}/postgres`;
+
+/** The rows of a query with one column. */
+const query = (port: number, sql: string): Promise<string[]> =>
+  linesOf(join(programFolder(), 'psql'), ['-XAt', '-c', sql, connectionString([port])]);
 
 /** PostgreSQL refuses to run as root. */
 function unprivilegedUser(): { uid: number; gid: number } | undefined {
@@ -32,10 +43,8 @@ function serverProcesses(data: string): number[] {
 async function startMember(sandbox: Sandbox, name: string, configuration: string, etcdPort: number) {
   const [port, api] = await freePorts(2);
   const links = await Promise.all([port, api, etcdPort].map((target) => openLink(sandbox, target)));
-  const front = await openLink(sandbox, port);
   const data = join(sandbox.folder, name);
   const given = parse(configuration);
-  const version = existsSync(DEBIAN_POSTGRES) ? readdirSync(DEBIAN_POSTGRES).at(-1) : undefined;
   const file = join(sandbox.folder, `${name}.yaml`);
   const own = {
     name,
@@ -47,10 +56,11 @@ async function startMember(sandbox: Sandbox, name: string, configuration: string
       listen: address(port),
       connect_address: address(links[0].port),
       data_dir: data,
-      bin_dir: version === undefined ? '' : join(DEBIAN_POSTGRES, version, 'bin'),
+      bin_dir: programFolder(),
       pgpass: `${data}.pgpass`,
       authentication: { superuser: { username: 'postgres' }, replication: { username: 'replicator' } },
-      parameters: { unix_socket_directories: '', shared_buffers: '16MB' },
+      // With mmap, a killed server leaves no shared memory outside the sandbox.
+      parameters: { unix_socket_directories: '', shared_buffers: '16MB', dynamic_shared_memory_type: 'mmap' },
       basebackup: ['no-sync', { checkpoint: 'fast' }],
     },
   };
@@ -58,7 +68,7 @@ async function startMember(sandbox: Sandbox, name: string, configuration: string
   sandbox.onClose(() => signalAll(serverProcesses(data), 'SIGKILL'));
   const env = { PATH: process.env.PATH, HOME: sandbox.folder };
   const agent = sandbox.start(name, 'patroni', [file], { env, ...unprivilegedUser() });
-  return { name, port, api, agent, data, links, front, ask: poolOf(sandbox, POSTGRES, front.port) };
+  return { name, port, api, agent, data, links, ask: (sql: string) => query(port, sql) };
 }
 
 export interface PatroniCluster extends RealStore {
@@ -72,6 +82,7 @@ export const patroni = {
     versionArguments: ['--version'],
     packages: 'patroni postgresql etcd-server python3-etcd',
   },
+  driver: PGX,
   async start(sandbox, configuration): Promise<PatroniCluster> {
     const user = unprivilegedUser();
     if (user !== undefined) chownSync(sandbox.folder, user.uid, user.gid);
@@ -83,19 +94,19 @@ export const patroni = {
       'the primary',
       async () => (await ask("SELECT 1 FROM pg_roles WHERE rolname = 'replicator'")).length > 0,
     );
-    await ask('CREATE TABLE writes (id int)', 10_000);
+    await ask('CREATE TABLE writes (id int)');
     for (let i = 1; i < MEMBERS; i++) members.push(await startMember(sandbox, `m${i}`, configuration, client));
     const streaming = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'm_'";
     await until('the standbys', async () => (await ask(streaming)).length === MEMBERS - 1);
     const leads = async (member: number): Promise<number> => {
-      if ((await members[member].ask('SELECT pg_is_in_recovery()', 200))[0] !== 'f') throw new Error('a standby');
+      if ((await members[member].ask('SELECT pg_is_in_recovery()'))[0] !== 'f') throw new Error('a standby');
       return member;
     };
     return {
       ports: members,
-      write: (member, id, timeoutMs) => members[member].ask(`INSERT INTO writes VALUES (${id})`, timeoutMs),
+      addresses: [`${connectionString(members.map(({ port }) => port))}?target_session_attrs=read-write`],
       locate: () => Promise.any(members.map((_, member) => leads(member))),
-      written: async (member) => (await members[member].ask('SELECT id FROM writes', 5000)).map(Number),
+      written: async (member) => (await members[member].ask('SELECT id FROM writes')).map(Number),
       signal(member, signal, scope) {
         const { agent, data } = members[member];
         // On SIGTERM, Patroni stops its server itself.
@@ -104,7 +115,6 @@ export const patroni = {
         signalAll(serverProcesses(data), signal);
       },
       impairPeers: (member, ms) => members[member].links.map((link) => link.impair(ms)),
-      impairWriter: (member, ms) => members[member].front.impair(ms),
       switchOver: (member) => post(members[member].api, '/switchover', { leader: members[member].name }, 30_000),
     };
   },

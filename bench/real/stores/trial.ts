@@ -1,17 +1,20 @@
 /**
  * One trial: a fresh store, a write every 100 ms, and a fault of the leader.
  *
- * The writer stays with one member until a write fails. It then locates the leader, and repeats the write once if its timeout has not
- * passed. Each write that fails counts as 100 ms of downtime. A lost write was acknowledged, and the last leader does not hold it.
+ * The writer calls the product's driver, which alone chooses the member. It repeats a failed call once if its timeout has not passed.
+ * Each write that fails counts as 100 ms of downtime. A lost write was acknowledged, and the last leader does not hold it.
  */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Sandbox } from '../processes.ts';
+import { startDriver, type Write } from './driver.ts';
 import type { StoreExperiment } from './experiments.ts';
 import type { RealProduct, RealStore } from './real-store.ts';
 
 const INTERVAL_MS = 100;
 const TIMEOUT_MS = 1000;
+/** A timer may fire this early. A retry in that rest would only move a round robin on. */
+const TIMER_SLACK_MS = 5;
 /** In each direction, so that a round trip takes longer than the timeout. */
 const SLOW_MS = 600;
 /** Sentinels and standbys learn of each other within their own period, after replication has begun. */
@@ -35,48 +38,23 @@ async function inject(
     await sleep(1000 * faultSeconds);
     return store.signal(leader, 'SIGKILL', 'server');
   }
-  store.impairPeers(leader, fault === 'slow' ? SLOW_MS : Number.POSITIVE_INFINITY);
-  if (fault === 'slow') store.impairWriter(leader, SLOW_MS);
+  const impair = fault === 'slow' ? store.impairAll! : store.impairPeers;
+  impair(leader, fault === 'slow' ? SLOW_MS : Number.POSITIVE_INFINITY);
   if (faultSeconds >= seconds) return undefined;
   await sleep(1000 * faultSeconds);
-  store.impairPeers(leader, 0);
-  return store.impairWriter(leader, 0);
+  return impair(leader, 0);
 }
 
-class Writer {
-  readonly acknowledged: number[] = [];
-  failed = 0;
-  member: number;
-  private readonly store: RealStore;
+async function writeWithRetry(write: Write, id: number): Promise<boolean> {
+  const deadline = performance.now() + TIMEOUT_MS;
+  if (await write(id, TIMEOUT_MS)) return true;
+  const leftMs = deadline - performance.now();
+  return leftMs > TIMER_SLACK_MS && write(id, leftMs);
+}
 
-  constructor(store: RealStore, member: number) {
-    this.store = store;
-    this.member = member;
-  }
-
-  async run(count: number): Promise<void> {
-    const start = performance.now();
-    const writes: Promise<void>[] = [];
-    for (let id = 0; id < count; id++) {
-      await sleep(start + id * INTERVAL_MS - performance.now());
-      writes.push(this.write(id));
-    }
-    await Promise.all(writes);
-  }
-
-  private async write(id: number): Promise<void> {
-    const deadline = performance.now() + TIMEOUT_MS;
-    for (let attempt = 1; attempt <= 2 && performance.now() < deadline; attempt++) {
-      try {
-        await this.store.write(this.member, id, deadline - performance.now());
-        this.acknowledged.push(id);
-        return;
-      } catch {
-        if (attempt === 1) this.member = (await this.store.locate().catch(() => undefined)) ?? this.member;
-      }
-    }
-    this.failed++;
-  }
+/** By id: whether each write was acknowledged. */
+function writeSteadily(write: Write, count: number): Promise<boolean>[] {
+  return Array.from({ length: count }, (_, id) => sleep(id * INTERVAL_MS).then(() => writeWithRetry(write, id)));
 }
 
 /** The experiment's metric, in seconds or writes. `index` counts the trials from 0. */
@@ -88,29 +66,32 @@ export async function runTrial(
 ): Promise<number> {
   const sandbox = new Sandbox();
   try {
-    return await measure(await product.start(sandbox, configuration), experiment, index);
+    const store = await product.start(sandbox, configuration);
+    return await measure(store, await startDriver(sandbox, product.driver, store.addresses), experiment, index);
   } finally {
     sandbox.close();
   }
 }
 
-async function measure(store: RealStore, experiment: StoreExperiment, index: number): Promise<number> {
+async function measure(store: RealStore, write: Write, experiment: StoreExperiment, index: number): Promise<number> {
   const leader = await store.locate();
   if (leader === undefined) throw new Error('the store has no leader');
   const { periodSeconds, trials, seconds, metric } = experiment;
   const faultMs = SETTLE_MS + 1000 * periodSeconds * (1 + (index + 0.5) / trials);
-  const writer = new Writer(store, leader);
+  const writes = writeSteadily(write, Math.round((faultMs + 1000 * seconds) / INTERVAL_MS));
   const delays = monitorEventLoopDelay({ resolution: 50 });
-  await Promise.all([
-    writer.run(Math.round((faultMs + 1000 * seconds) / INTERVAL_MS)),
-    sleep(faultMs).then(() => {
-      if (writer.failed > 0 || writer.member !== leader) throw new Error('the store failed before the fault');
+  const [acknowledged] = await Promise.all([
+    Promise.all(writes),
+    sleep(faultMs).then(async () => {
+      if ((await store.locate()) !== leader) throw new Error('the leader changed before the fault');
       delays.enable();
       return inject(store, leader, experiment);
     }),
   ]).finally(() => delays.disable());
+  const endedBeforeFault = acknowledged.slice(0, (faultMs - TIMEOUT_MS) / INTERVAL_MS);
+  if (endedBeforeFault.includes(false)) throw new Error('a write failed before the fault');
   if (delays.max / 1e6 > STARVED_MS) throw new Error(`the machine stalled for ${Math.round(delays.max / 1e6)} ms`);
-  if (metric === 'downtime') return (writer.failed * INTERVAL_MS) / 1000;
-  const held = new Set(await store.written((await store.locate()) ?? writer.member));
-  return writer.acknowledged.filter((id) => !held.has(id)).length;
+  if (metric === 'downtime') return (acknowledged.filter((ok) => !ok).length * INTERVAL_MS) / 1000;
+  const held = new Set(await store.written((await store.locate()) ?? leader));
+  return acknowledged.filter((ok, id) => ok && !held.has(id)).length;
 }
