@@ -24,6 +24,12 @@ const TABLES = [
     sectionColumns: 1,
   },
   {
+    path: 'docs/validation/drivers.tsv',
+    title: 'Real systems: all values of the trials in network namespaces',
+    intro: '[Real systems](../real-systems.md#trials-in-network-namespaces) has the summary and the method.',
+    sectionColumns: 1,
+  },
+  {
     path: 'docs/validation/speed.tsv',
     title: 'Speed: all measurements',
     intro:

@@ -3,6 +3,7 @@
  * reports/validation.json. `exitCodeOf` has the exit codes; wrong usage exits with 2.
  *
  * Arguments select checks by a part of their name. Then nothing is written, except that `--write-docs` updates their rows.
+ * The word `drivers` selects the measurements in `drivers/`, which have their own scores.
  * `--recorded` simulates nothing: it judges the recorded values and writes the pages.
  */
 import '../../src/service-kinds/registry.ts';
@@ -10,6 +11,7 @@ import { join } from 'node:path';
 import { writeFileWhole } from '../../src/host/files/write-file.ts';
 import type { Check } from './check.ts';
 import { allChecks, NOT_YET } from './checks/all-checks.ts';
+import { DRIVERS, validateDrivers } from './drivers/validate-drivers.ts';
 import { formatValue } from './format-value.ts';
 import { projectRoot } from './project-root.ts';
 import { filesOf, recordedResults } from './recorded.ts';
@@ -20,27 +22,31 @@ type TimedResult = CheckResult & { readonly wallSeconds?: number };
 
 const words = process.argv.slice(2);
 const wanted = words.filter((word) => word !== '--write-docs' && word !== '--recorded');
-const unknown = wanted.filter((part) => !allChecks.some(({ name }) => name.includes(part)));
+const names = [...allChecks.map(({ name }) => name), DRIVERS];
+const unknown = wanted.filter((part) => !names.some((name) => name.includes(part)));
 if (unknown.length > 0) {
   process.stderr.write(`no check is called ${unknown.join(' or ')}; there are:\n`);
-  for (const { name } of allChecks) process.stderr.write(`  ${name}\n`);
+  for (const name of names) process.stderr.write(`  ${name}\n`);
   process.exit(2);
 }
-const chosen = allChecks.filter(({ name }) => wanted.length === 0 || wanted.some((part) => name.includes(part)));
+const isChosen = (name: string): boolean => wanted.length === 0 || wanted.some((part) => name.includes(part));
+const chosen = allChecks.filter(({ name }) => isChosen(name));
 const simulates = !words.includes('--recorded');
+const writes = wanted.length === 0 || words.includes('--write-docs');
 
 const results = chosen.map((check): TimedResult => {
   const result = simulates ? measure(check) : recordedResults([check])[0];
   print(result);
   // After each check, so that an interrupted run keeps what it has measured.
-  if (wanted.length === 0 || words.includes('--write-docs')) record(result);
+  if (writes) record(result);
   return result;
 });
 if (wanted.length === 0 && simulates) {
   writeFileWhole(join(projectRoot(), 'reports/validation.json'), `${JSON.stringify(report(results), undefined, 1)}\n`);
 }
-process.stdout.write(`${headline(results)}\n`);
+if (results.length > 0) process.stdout.write(`${headline(results)}\n`);
 process.exitCode = exitCodeOf(results.flatMap(({ verdicts }) => verdicts));
+if (isChosen(DRIVERS) && !validateDrivers({ simulates, writes })) process.exitCode = 1;
 
 function measure(check: Check): TimedResult {
   const before = performance.now();
