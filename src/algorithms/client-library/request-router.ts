@@ -25,6 +25,8 @@ export class RequestRouter {
   private readonly hasOneEntryPoint: boolean;
   private readonly choice: ReturnType<typeof createReplicaChoice>;
   private readonly beliefs: ReturnType<typeof createBeliefs>;
+  /** Defined while writes look for another leader, because the present one serves only reads. */
+  private reading: Belief | undefined = undefined;
 
   constructor(environment: Environment<Message, unknown>, plan: ClientPlan) {
     this.replicas = plan.replicas;
@@ -35,7 +37,12 @@ export class RequestRouter {
   }
 
   beliefFor(operation: OperationName): Belief {
-    return this.beliefs.of(operation);
+    return (operation === 'read' ? this.reading : undefined) ?? this.beliefs.of(operation);
+  }
+
+  /** Reads stay with this replica until it fails them, or until a write succeeds. */
+  keepReadsAt(replica: ProcessId): void {
+    if (this.hasOneEntryPoint) this.reading = { replica, inTurn: replica, isFreeChoice: false };
   }
 
   /** The replicas to which the next operations go. */
@@ -48,6 +55,7 @@ export class RequestRouter {
   answered({ belief, target }: AttemptRoute, from: ProcessId): void {
     // A freely chosen replica may be completing its last requests after a shutdown notice.
     if (!belief.isFreeChoice) this.choice.markUp(from);
+    if (this.reading !== undefined && belief !== this.reading) this.reading = undefined;
     // With several entry points, the replica that answers may not be the one to ask: a chain's tail answers writes.
     if (this.hasOneEntryPoint) belief.replica = belief.inTurn = from;
     // Such an answer says nothing about the connection to that replica, which may still be backing off.

@@ -349,7 +349,6 @@ class SessionClient {
 
   private handleRefusal(operation: InFlight, refusal: StoreRefusal): void {
     const { router } = this;
-    const followsHints = this.plan.route === undefined;
     switch (refusal.status) {
       case 'overload':
         this.retry(operation, 'overload');
@@ -359,13 +358,7 @@ class SessionClient {
         else this.retry(operation, 'failed');
         break;
       case 'not-leader':
-        if (operation.belief.isFreeChoice) router.markDown(operation.target);
-        if (followsHints && router.followHint(operation, refusal.leader)) {
-          this.transmit(operation, operation.belief.replica);
-        } else {
-          router.rotate(operation);
-          this.repeatOrRetry(operation, 'not-leader');
-        }
+        this.handleRedirect(operation, refusal);
         break;
       case 'unknown':
         operation.lost = true;
@@ -382,6 +375,18 @@ class SessionClient {
         }
         break;
     }
+  }
+
+  private handleRedirect(operation: InFlight, { leader, servesReads }: StoreRefusal & { status: 'not-leader' }): void {
+    const { router, plan } = this;
+    if (operation.belief.isFreeChoice) router.markDown(operation.target);
+    if (plan.route === undefined && router.followHint(operation, leader)) {
+      this.transmit(operation, operation.belief.replica);
+      return;
+    }
+    if (servesReads) router.keepReadsAt(operation.target);
+    if (!(servesReads && plan.sharesConnection)) router.rotate(operation);
+    this.repeatOrRetry(operation, 'not-leader');
   }
 
   timeout(slot: number): void {

@@ -23,8 +23,11 @@ export interface StoreResult {
 }
 
 export type StoreRefusal =
-  /** No effect. `leader`: the replica to ask instead, if this one knows it. */
-  | { readonly status: 'not-leader'; readonly leader: ProcessId | undefined }
+  /**
+   * No effect. `leader`: the replica to ask instead, if this one knows it. `servesReads`: this replica leads as far as it knows, but has
+   * too few backups for a write.
+   */
+  | { readonly status: 'not-leader'; readonly leader: ProcessId | undefined; readonly servesReads?: true }
   /** No effect: the protocol answered `busy`, or the CPU queue is full. */
   | { readonly status: 'overload' }
   /** No effect: the replica cannot serve the request, as during a restore. `denied`: the caller lacks the permission. */

@@ -118,7 +118,11 @@ const isDefaultName = (fault: ActiveFault): boolean => fault.name === fault.kind
 
 export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occurrences {
   const { kernel, trace, cluster } = world;
-  const surroundings = { topology: cluster.topology, services: world.services };
+  const surroundings = {
+    topology: cluster.topology,
+    services: world.services,
+    isRunning: (node: NodeId) => cluster.isRunning(node),
+  };
   const servers = new Set(cluster.topology.nodes.filter(({ role }) => role !== 'client').map(({ id }) => id));
   const holds = createOutageHolds(cluster);
   const entries = new Map<number, Entry>();

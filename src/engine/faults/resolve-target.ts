@@ -13,6 +13,8 @@ import type { ServiceView } from './world.ts';
 export interface Surroundings {
   readonly topology: Topology;
   readonly services: readonly ServiceView[];
+  /** Absent: all nodes run. */
+  readonly isRunning?: (node: NodeId) => boolean;
 }
 
 const serviceNamed = (services: readonly ServiceView[], name: string): ServiceView => {
@@ -40,6 +42,20 @@ function choose<T>(items: readonly T[], count: number, random: RandomStream): T[
     if (left.length > 0) chosen.add(left.splice(draw, 1)[0]);
   }
   return items.filter((_, index) => chosen.has(index));
+}
+
+/** As `choose`, but nodes that are down or paused only make up the count. */
+function chooseRunning(
+  nodes: readonly NodeId[],
+  count: number,
+  { isRunning }: Surroundings,
+  random: RandomStream,
+): NodeId[] {
+  const running = nodes.filter((node) => isRunning?.(node) ?? true);
+  const others = nodes.filter((node) => !running.includes(node));
+  const missing = Math.max(0, count - running.length);
+  const chosen = [...choose(running, count - missing, random), ...choose(others, missing, random)];
+  return nodes.filter((node) => chosen.includes(node));
 }
 
 const nodeMember = ({ name }: NodePlan): Target => ({ type: 'node', name });
@@ -106,7 +122,7 @@ export function resolveTarget(target: Target, surroundings: Surroundings, random
       const service = serviceNamed(services, target.service);
       const leader = service.leader();
       const followers = (service.electorate?.() ?? service.replicas()).filter((node) => node !== leader);
-      return target.count === 'all' ? followers : choose(followers, target.count, random);
+      return target.count === 'all' ? followers : chooseRunning(followers, target.count, surroundings, random);
     }
     case 'server':
     case 'spare': {

@@ -18,7 +18,7 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
   {
     name: 'a follower of store',
     summary:
-      'a random replica that does not lead. `2 followers of store` selects two, and `followers of store` all of them',
+      'a random replica that does not lead, and that runs if any does. `2 followers of store` selects two, and `followers of store` all of them',
   },
   {
     name: 'a minority of store',

@@ -1,7 +1,9 @@
 /** The client of etcd against three members that a test answers by hand. */
 import { describe, expect, it } from 'vitest';
+import type { ClientObserver } from '../../../src/algorithms/client-library/client-library.ts';
 import { etcdClient } from '../../../src/algorithms/client-library/etcd-client.ts';
 import { isPing, isStoreRequest, pong } from '../../../src/algorithms/client-library/store-messages.ts';
+import type { Message } from '../../../src/algorithms/environment.ts';
 import { defaultValues } from '../../../src/core/parameters.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { SECOND } from '../../../src/core/time.ts';
@@ -15,9 +17,9 @@ function createWorld(options = {}, connected = [0, 1, 2]) {
   const environment = {
     self: 9,
     now: () => now,
-    setTimer: (id, delay) => timers.set(id, now + delay),
-    cancelTimer: (id) => timers.delete(id),
-    send(to, message) {
+    setTimer: (id: number, delay: number) => timers.set(id, now + delay),
+    cancelTimer: (id: number) => timers.delete(id),
+    send(to: number, message: Message) {
       if (isStoreRequest(message)) asked.push(to);
       if (isPing(message) && now > 0) pinged.push([to, now / SECOND]);
     },
@@ -31,7 +33,7 @@ function createWorld(options = {}, connected = [0, 1, 2]) {
     valueBytes: 10,
     random: randomStream(1, 'test'),
   };
-  const observer = {
+  const observer: ClientObserver = {
     invoked() {},
     completed: (_, { type, reason }) => outcomes.push(`${type} ${reason} ${now / SECOND}`),
   };

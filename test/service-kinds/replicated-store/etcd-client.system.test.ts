@@ -3,6 +3,7 @@
  * clientv3 3.4.23 (`bench/validation`).
  */
 import { describe, expect, it } from 'vitest';
+import type { RunResult } from '../../../src/engine/measure/result.ts';
 import { runMetrics } from '../../../src/simulation/compare/run-metrics.ts';
 import { problemsOf, runText } from '../../engine/service-runtime/run-text.ts';
 
@@ -34,11 +35,12 @@ function run(setting: Setting, options = { skip: true }) {
 }
 
 /** Without the write that meets the transfer at the start. */
-const lossesOf = (result) => result.lostRequests.filter(({ sourceKind }) => sourceKind !== 'admin-operation');
+const lossesOf = (result: RunResult) =>
+  (result.lostRequests ?? []).filter(({ sourceKind }) => sourceKind !== 'admin-operation');
 
-const failuresOf = (result): number => lossesOf(result).reduce((sum, { count }) => sum + count, 0);
+const failuresOf = (result: RunResult): number => lossesOf(result).reduce((sum, { count }) => sum + count, 0);
 
-const servedBy = (result, node: string): number => result.load.db.find((each) => each.id === node).requests;
+const servedBy = (result: RunResult, node: string): number => result.load.db.find((each) => each.id === node)!.requests;
 
 /** The failures as seconds in which one of three members fails all its requests. */
 const secondsLost = (setting: Setting): number => (3 * failuresOf(run(setting))) / RATE;

@@ -89,7 +89,7 @@ services:
 clients:
   users: {target: db, from: zone a, arrivals: {constant: 5/s}, mix: {write: 100%}, retry: none, ${keys}}
 faults: [{${fault}}]`);
-    return result.lostRequests.reduce((sum, { count }) => sum + count, 0) / 5;
+    return (result.lostRequests ?? []).reduce((sum, { count }) => sum + count, 0) / 5;
   };
 
   it('stays with a crashed leader until TCP gives up', () => {

@@ -56,3 +56,18 @@ it.each([
   // Half of the failure timeout of 10 s, give or take a heartbeat of 2 s.
   expect(Math.abs(downSeconds(run(options, faults)) - 5)).toBeLessThan(2.5);
 });
+
+it.each([
+  ['', ''],
+  ['', 'sharedConnection: {}'],
+  ['forwarding: true', ''],
+])('a primary without its minBackups still serves reads (%s%s)', (store, client) => {
+  const { availability } = runText(`duration: 40s
+services:
+  db: {kind: replicated-store, instances: 3, replication: primary-backup, options: {${HANDS_OVER}, minBackups: 1}, ${store}}
+clients:
+  users: {target: db, from: zone a, arrivals: {poisson: 100/s}, mix: {read: 50%, write: 50%}, retry: none, ${client}}
+faults: [${stop('db-2 and db-3')}]`);
+  // The writes of 20 s in 40 s fail.
+  expect(Math.abs(availability.requests! - 0.75)).toBeLessThan(0.025);
+});

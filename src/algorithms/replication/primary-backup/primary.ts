@@ -104,7 +104,7 @@ export class Primary {
     } else if (this.lacksBackups()) {
       // A new primary has yet to hear from its backups.
       if (group.isInTransfer()) this.held.push(request);
-      else this.refuse(request, 'not-leader');
+      else this.clients.answer(request, { status: 'not-leader', leader: undefined, servesReads: true });
     } else {
       const index = store.log.last.index + 1;
       this.writes.set(index, request);

@@ -25,6 +25,10 @@ export interface Redirect {
   readonly to: ProcessId | undefined;
 }
 
+/** A primary that only lacks backups has no other replica to name, and holding its writes would hide its error. */
+export const isRedirect = (answer: StoreAnswer): answer is StoreAnswer & { status: 'not-leader' } =>
+  answer.status === 'not-leader' && answer.servesReads === undefined;
+
 export interface ForwardingHost {
   /** After this long, the client gets an error. */
   readonly timeout: Micros;
@@ -83,7 +87,7 @@ export class Forwarder {
     const isResult = 'value' in answer;
     if (entry === undefined || (!isResult && attempt !== entry.sends)) return;
     if (isResult) this.host.relayed();
-    if (answer.status === 'not-leader') this.held.add(entry);
+    if (isRedirect(answer)) this.held.add(entry);
     else this.end(entry, answer, bytes);
   }
 

@@ -16,7 +16,7 @@ import type { Environment, Message, ProcessId } from '../../../algorithms/enviro
 import { overrideEnvironment } from '../../../algorithms/override-environment.ts';
 import type { SchemeReplica } from '../../../algorithms/replication/replication.ts';
 import type { StoreReplica } from '../store-replica.ts';
-import { FORWARDING_TIMER, Forwarder, type ForwardingHost, type Redirect } from './forwarder.ts';
+import { FORWARDING_TIMER, Forwarder, type ForwardingHost, isRedirect, type Redirect } from './forwarder.ts';
 
 export interface ForwardingPlan extends Pick<ForwardingHost, 'timeout' | 'mayDuplicate' | 'relayed'> {
   isReplica(process: ProcessId): boolean;
@@ -37,7 +37,7 @@ export function withForwarding<Replica extends StoreReplica | SchemeReplica>(
 
   function respond(to: ProcessId, response: StoreResponse, bytes: number): void {
     const { operation, answer } = response;
-    if (answer.status === 'not-leader' && to === offered?.client && operation === offered.operation) {
+    if (isRedirect(answer) && to === offered?.client && operation === offered.operation) {
       offered.redirect = { to: answer.leader };
     } else if (plan.isReplica(to)) {
       const withSize: StoreResponse = { ...response, bytes };
