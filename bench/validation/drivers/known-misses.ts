@@ -2,8 +2,7 @@
 
 /** The manual shows the key in place of this text. */
 const NEEDS_KEY = 'The scenario lacks the stated key.';
-const FEW_FAILURES =
-  'Few failures: the one trial is within two standard deviations of the simulated runs.';
+const FEW_FAILURES = 'Few failures: the one trial is within two standard deviations of the simulated runs.';
 const SHORT_WAIT = 'Not known. The real wait is the longest of one trial, and 0.1 s longer.';
 
 export const KNOWN_MISSES: Readonly<Record<string, string>> = {
