@@ -224,6 +224,7 @@ export class ReplicaSet {
     return {
       timeout: spec.forwarding.timeout,
       mayDuplicate: spec.transport === 'datagram',
+      waitsForDisk: spec.options.leaderStallsWithDisk === true,
       isReplica: (process) => this.processes.includes(process),
       followsRedirects: (client) => this.redirected.has(client),
       takesRequests: () => this.takesRequests(node),

@@ -97,6 +97,12 @@ faults: [{crash: a follower of db, at: 10s, for: 30s}]`);
   });
 });
 
+it('a follower whose disk stalls answers none of its requests', () => {
+  const faults = '{slow-disk: db-3, factor: 1, stall: 10s, at: 10s, for: 10s}';
+  // Those of the last second are answered in time.
+  expectNear(secondsLost({ store: KEEP_ALIVE, client: 'retry: none, timeout: 1s', faults }), 10 - 1, 0.7);
+});
+
 describe('a member whose process ends', () => {
   it('loses no request as a follower, since its connection is reset', () => {
     expect(secondsLost({ faults: '{kill: db-3, at: 10050ms, for: 20s}' })).toBe(0);

@@ -180,7 +180,7 @@ export const raftOptions = {
   },
   leaderStallsWithDisk: {
     type: 'boolean',
-    doc: 'the leader sends no heartbeats or entries once a sync of its log has lasted a whole heartbeat interval, as in etcd. A long stall of its disk then causes an election',
+    doc: 'the leader sends no heartbeats or entries once a sync of its log has lasted a whole heartbeat interval, as in etcd. A long stall of its disk then causes an election. A follower relays no forwarded answer during a sync',
     default: false,
     source: 'dissertation §10.2.1 writes in parallel; etcd 3.6 sends from the loop that syncs its log',
   },

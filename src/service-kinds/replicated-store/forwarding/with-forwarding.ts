@@ -17,8 +17,11 @@ import { overrideEnvironment } from '../../../algorithms/override-environment.ts
 import type { SchemeReplica } from '../../../algorithms/replication/replication.ts';
 import type { StoreReplica } from '../store-replica.ts';
 import { FORWARDING_TIMER, Forwarder, type ForwardingHost, isRedirect, type Redirect } from './forwarder.ts';
+import { SyncBarrier } from './sync-barrier.ts';
 
 export interface ForwardingPlan extends Pick<ForwardingHost, 'timeout' | 'mayDuplicate' | 'relayed'> {
+  /** It relays no answer before the syncs of its disk that are in progress have ended. */
+  readonly waitsForDisk: boolean;
   isReplica(process: ProcessId): boolean;
   /** Whether this client gets redirects all the same. */
   followsRedirects(client: ProcessId): boolean;
@@ -45,8 +48,10 @@ export function withForwarding<Replica extends StoreReplica | SchemeReplica>(
     } else environment.send(to, response, bytes);
   }
 
+  const barrier = plan.waitsForDisk ? new SyncBarrier(environment.storage) : undefined;
   const replica = create(
     overrideEnvironment(environment, {
+      storage: barrier?.storage ?? environment.storage,
       send: (to, message, bytes) =>
         isStoreResponse(message) ? respond(to, message, bytes) : environment.send(to, message, bytes),
     }),
@@ -78,12 +83,17 @@ export function withForwarding<Replica extends StoreReplica | SchemeReplica>(
     else forwarder.add(client, request, redirect);
   }
 
+  function relay(response: StoreResponse): void {
+    if (barrier === undefined) forwarder.answered(response);
+    else barrier.after(() => forwarder.answered(response));
+  }
+
   const mayForward = (client: ProcessId, { operation, isForwarded }: StoreRequest): boolean =>
     isForwarded === undefined && operation !== HEALTH_CHECK.operation && !plan.followsRedirects(client);
 
   function receive(from: ProcessId, message: Message): void {
     if (isStoreRequest(message) && mayForward(from, message)) serve(from, message);
-    else if (isStoreResponse(message)) forwarder.answered(message);
+    else if (isStoreResponse(message)) relay(message);
     else if (isPing(message)) environment.send(from, pong(plan.takesRequests()), responseBytes(0));
     else replica.receive(from, message);
   }
@@ -92,6 +102,14 @@ export function withForwarding<Replica extends StoreReplica | SchemeReplica>(
     ...replica,
     receive,
     timeout: (timer) => (timer === FORWARDING_TIMER ? forwarder.look() : replica.timeout(timer)),
+    synced(token) {
+      replica.synced(token);
+      barrier?.syncEnded();
+    },
+    storageFailed(token, error) {
+      replica.storageFailed(token, error);
+      barrier?.syncEnded();
+    },
     pending: () => replica.pending() + forwarder.pending(),
   };
 }
