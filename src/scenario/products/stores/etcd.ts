@@ -52,6 +52,7 @@ export const etcd: Product = {
     'max-request-bytes': 'requests have no size limit',
     'unsafe-no-fsync': 'every entry is synced',
     'snapshot-catchup-entries': 'options.snapshotKeep decides when a follower needs a snapshot',
+    'auto-sync-interval': 'clients use the voters that join, but keep a member that is removed while it is silent',
     [SHADOWED]: 'the flag counts, although etcd refuses to start with both',
     [ENVIRONMENT]: 'other files are not read: list them under settings.file',
     'config-file': 'other files are not read, although etcd would use only that one: name it under settings',
