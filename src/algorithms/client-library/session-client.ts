@@ -11,7 +11,7 @@
  *
  * A caller with a shared connection stays with a silent replica until that connection breaks.
  *
- * With a `route` in the plan, that chooses the replica of each attempt, and `not-leader` is an error like any other.
+ * With a `route` in the plan, that chooses the replica of each attempt (`routed-attempts.ts`), and `not-leader` is an error like any other.
  *
  * A write carries the same session stamp in every attempt, so that it takes effect at most once. The outcome is `ok`; `fail` if the
  * operation certainly had no effect (all attempts were refused, it is a read, or a `cas` found another value); otherwise `info`.
@@ -19,7 +19,6 @@
  */
 
 import type { BuiltIn } from '../../core/parameters.ts';
-import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import type { RetryCondition } from '../retry/call-policy.ts';
 import { awaitsLateAnswer, endOfAttempt, finalFailure, nextAttempt } from '../retry/next-attempt.ts';
@@ -34,10 +33,7 @@ import type {
   FailureReason,
   OperationName,
   OperationOutcome,
-  ReplicaRoute,
-  RouteChoice,
   StoreClient,
-  StoreOperation,
 } from './client-library.ts';
 import {
   createLastSeen,
@@ -48,8 +44,10 @@ import {
   retrierOf,
   takeSlot,
 } from './client-state.ts';
+import { awaitsAnswer, type InFlightOperation } from './in-flight.ts';
 import { LateAnswers } from './late-answers.ts';
-import { type AttemptRoute, RequestRouter } from './request-router.ts';
+import { RequestRouter } from './request-router.ts';
+import { type AttemptSender, RoutedAttempts } from './routed-attempts.ts';
 import {
   HEALTH_CHECK,
   isStoreResponse,
@@ -60,37 +58,7 @@ import {
   type StoreResult,
 } from './store-messages.ts';
 
-interface InFlight extends StoreOperation, AttemptRoute {
-  /** The operation's session slot, which is also the id of its timer. */
-  readonly slot: number;
-  /** On the machine's monotonic clock. */
-  readonly startedAt: Micros;
-  readonly deadline: Micros;
-  command: KeyValueCommand;
-  /** When the current attempt began. */
-  since: Micros;
-  /** The current attempt began at the replica that had answered last. */
-  asksLastResponder: boolean;
-  /**
-   * `attempting`: an answer is due. `last`: an answer is due, and no retry will follow. `waiting`: backing off.
-   * `unsent`: the route has given no replica, or the attempt waits for its connection.
-   * `held`: the attempt goes on, and its route will send the request later.
-   */
-  phase: 'attempting' | 'last' | 'waiting' | 'unsent' | 'held';
-  /** With a route: where it has sent the current attempt. */
-  choice: RouteChoice | undefined;
-  readonly place: Demand['place'];
-  /** An attempt was lost, so the operation may have taken effect or may still do so. */
-  lost: boolean;
-  /** The replica that was asked last has accepted the connection, as far as the plan tells. */
-  isConnected: boolean;
-  /** The replica at which the first attempt has timed out. */
-  firstTarget?: ProcessId;
-}
-
 const SERIAL_UNIT = 1_000_000;
-/** How long a caller takes to learn that its route has no replica. Callers that call again at once would otherwise stop the clock. */
-const REFUSAL_TIME: Micros = 100;
 const NO_DEMAND: Demand = {};
 
 export interface RoutableClient extends StoreClient {
@@ -125,16 +93,18 @@ export function createSessionClient(
   };
 }
 
-class SessionClient {
+class SessionClient implements AttemptSender {
   /** By operation id. */
-  readonly inFlight = new Map<number, InFlight>();
-  private readonly bySlot: (InFlight | undefined)[] = [];
+  readonly inFlight = new Map<number, InFlightOperation>();
+  private readonly bySlot: (InFlightOperation | undefined)[] = [];
   private readonly environment: Environment<Message, unknown>;
   private readonly plan: ClientPlan;
   private readonly observer: ClientObserver;
   private readonly retrier: Retrier;
   private readonly sessions: ReturnType<typeof createSessionPool>;
   private readonly router: RequestRouter;
+  /** Undefined without a route. */
+  private readonly routed: RoutedAttempts | undefined;
   /** The last value seen of each key, which a `cas` expects by default. */
   private readonly lastSeen = createLastSeen();
   /** Defined once an answer has been late. */
@@ -148,6 +118,7 @@ class SessionClient {
     this.retrier = retrierOf(plan, environment);
     this.sessions = createSessionPool(environment.self);
     this.router = new RequestRouter(environment, plan);
+    this.routed = plan.route && new RoutedAttempts(environment, plan, plan.route, this);
   }
 
   hasCalled(): boolean {
@@ -168,7 +139,7 @@ class SessionClient {
     const command = this.commandFor(f, key, id, slot, demand);
     const belief = this.router.beliefFor(f);
     if (demand.via !== undefined) belief.replica = demand.via;
-    const operation: InFlight = {
+    const operation: InFlightOperation = {
       id,
       user,
       f,
@@ -213,81 +184,17 @@ class SessionClient {
     return Object.assign(written, { expected });
   }
 
-  private attempt(operation: InFlight): void {
-    const { route } = this.plan;
-    if (route === undefined) this.attemptAt(operation, operation.belief.replica);
-    else this.attemptThrough(route, operation);
-  }
-
-  private attemptThrough(route: ReplicaRoute, operation: InFlight): void {
-    const choice = route.next(operation.place);
-    operation.choice = choice;
-    operation.asked = choice?.replica;
-    if (choice === undefined && route.waits) {
-      operation.redirects = 0;
-      operation.since = this.environment.now();
-      this.hold(operation, Number.POSITIVE_INFINITY);
-    } else if (choice === undefined) this.waitUnsent(operation, this.environment.now() + REFUSAL_TIME);
-    else if (choice.handshake === undefined) this.attemptAt(operation, choice.replica);
-    else this.waitUnsent(operation, choice.handshake.dueAt);
-  }
-
-  private timeLeftOf({ attempts, since, deadline }: InFlight): Micros {
-    return Math.max(0, endOfAttempt(this.plan, attempts, since, deadline) - this.environment.now());
-  }
-
-  private hold(operation: InFlight, delay: Micros): void {
-    operation.phase = 'held';
-    this.environment.setTimer(operation.slot, Math.min(delay, this.timeLeftOf(operation)));
+  private attempt(operation: InFlightOperation): void {
+    if (this.routed === undefined) this.attemptAt(operation, operation.belief.replica);
+    else this.routed.begin(operation);
   }
 
   sendHeld(): void {
-    for (const operation of [...this.inFlight.values()]) if (operation.phase === 'held') this.release(operation);
+    for (const operation of [...this.inFlight.values()])
+      if (operation.phase === 'held') this.routed?.release(operation);
   }
 
-  private release(operation: InFlight): void {
-    const timeLeft = this.timeLeftOf(operation);
-    if (timeLeft === 0) {
-      this.retry(operation, 'timeout');
-      return;
-    }
-    operation.choice = this.plan.route?.next();
-    if (operation.choice === undefined) this.hold(operation, timeLeft);
-    else {
-      operation.phase = 'attempting';
-      this.transmit(operation, operation.choice.replica);
-      this.environment.setTimer(operation.slot, timeLeft);
-    }
-  }
-
-  /** Has the route send a failed request again, or else ends the attempt. */
-  private repeatOrRetry(operation: InFlight, reason: FailureReason): void {
-    const delay = this.plan.route?.repeatAfter?.(operation, reason, operation.redirects);
-    if (delay === undefined) this.retry(operation, reason);
-    else {
-      operation.redirects++;
-      this.hold(operation, delay);
-    }
-  }
-
-  private waitUnsent(operation: InFlight, until: Micros): void {
-    operation.phase = 'unsent';
-    this.environment.setTimer(operation.slot, Math.min(until, operation.deadline) - this.environment.now());
-  }
-
-  private keepConnecting(operation: InFlight, choice: RouteChoice): void {
-    const now = this.environment.now();
-    const handshake = choice.handshake!;
-    const state = now < operation.deadline ? handshake.advance(now) : 'timeout';
-    if (state === 'timeout') this.retry(operation, 'timeout');
-    else if (state === 'waiting') this.waitUnsent(operation, handshake.dueAt);
-    else {
-      choice.connected?.();
-      this.attemptAt(operation, choice.replica);
-    }
-  }
-
-  private attemptAt(operation: InFlight, replica: ProcessId): void {
+  attemptAt(operation: InFlightOperation, replica: ProcessId): void {
     operation.phase = 'attempting';
     operation.redirects = 0;
     operation.origin = replica;
@@ -298,7 +205,7 @@ class SessionClient {
     this.environment.setTimer(slot, endOfAttempt(this.plan, attempts, since, deadline) - since);
   }
 
-  private transmit(operation: InFlight, target: ProcessId): void {
+  transmit(operation: InFlightOperation, target: ProcessId): void {
     operation.target = target;
     operation.asked = target;
     operation.isConnected = (this.plan.connect?.(target) ?? 'accepted') === 'accepted';
@@ -331,13 +238,13 @@ class SessionClient {
     }
   }
 
-  private noteLateAnswer({ startedAt, belief }: InFlight, replica: ProcessId): void {
+  private noteLateAnswer({ startedAt, belief }: InFlightOperation, replica: ProcessId): void {
     this.late ??= new LateAnswers();
     this.late.answeredLate(startedAt, this.environment.now());
     belief.replica = replica;
   }
 
-  private handleResult(operation: InFlight, { status, value, position }: StoreResult): void {
+  private handleResult(operation: InFlightOperation, { status, value, position }: StoreResult): void {
     const { f, key, command } = operation;
     operation.asked = undefined;
     this.retrier.succeeded?.(operation.attempts);
@@ -347,7 +254,7 @@ class SessionClient {
     else this.complete(operation, { type: 'fail', value: operation.value, reason: 'cas-mismatch' });
   }
 
-  private handleRefusal(operation: InFlight, refusal: StoreRefusal): void {
+  private handleRefusal(operation: InFlightOperation, refusal: StoreRefusal): void {
     const { router } = this;
     switch (refusal.status) {
       case 'overload':
@@ -377,7 +284,10 @@ class SessionClient {
     }
   }
 
-  private handleRedirect(operation: InFlight, { leader, servesReads }: StoreRefusal & { status: 'not-leader' }): void {
+  private handleRedirect(
+    operation: InFlightOperation,
+    { leader, servesReads }: StoreRefusal & { status: 'not-leader' },
+  ): void {
     const { router, plan } = this;
     if (operation.belief.isFreeChoice) router.markDown(operation.target);
     if (plan.route === undefined && router.followHint(operation, leader)) {
@@ -399,9 +309,8 @@ class SessionClient {
     }
     this.recordWait(operation);
     if (operation.phase === 'attempting') this.handleLoss(operation, 'timeout');
-    else if (operation.phase === 'held') this.release(operation);
-    else if (operation.phase === 'unsent' && operation.choice === undefined) this.fail(operation, 'not-leader');
-    else if (operation.phase === 'unsent') this.keepConnecting(operation, operation.choice!);
+    else if (operation.phase === 'held') this.routed?.release(operation);
+    else if (operation.phase === 'unsent') this.routed?.keepConnecting(operation);
     else this.fail(operation, 'timeout');
   }
 
@@ -417,7 +326,7 @@ class SessionClient {
     }
   }
 
-  private handleLoss(operation: InFlight, reason: FailureReason): void {
+  private handleLoss(operation: InFlightOperation, reason: FailureReason): void {
     operation.lost = true;
     this.observer.attemptLost?.(operation, reason, this.environment.now() - operation.since);
     const timedOut = reason === 'timeout';
@@ -433,12 +342,12 @@ class SessionClient {
   }
 
   /** Updates `waited`: the longest wait of an attempt that went straight to the replica that had answered last. */
-  private recordWait(operation: InFlight): void {
+  private recordWait(operation: InFlightOperation): void {
     if (!awaitsAnswer(operation) || !operation.asksLastResponder || operation.redirects > 0) return;
     operation.waited = Math.max(operation.waited, this.environment.now() - operation.since);
   }
 
-  waiting(): InFlight[] {
+  waiting(): InFlightOperation[] {
     const operations = [...this.inFlight.values()];
     for (const operation of operations) this.recordWait(operation);
     return operations;
@@ -446,8 +355,12 @@ class SessionClient {
 
   // Retries and completion
 
+  private repeatOrRetry(operation: InFlightOperation, reason: FailureReason): void {
+    if (this.routed?.repeats(operation, reason) !== true) this.retry(operation, reason);
+  }
+
   /** Schedules the next attempt after a back-off, or gives up. */
-  private retry(operation: InFlight, reason: FailureReason): void {
+  retry(operation: InFlightOperation, reason: FailureReason): void {
     const { retry, random } = this.plan;
     const { attempts: number, deadline } = operation;
     const timedOut = reason === 'timeout';
@@ -466,7 +379,7 @@ class SessionClient {
     }
   }
 
-  private conditionOf({ isConnected, phase, choice }: InFlight, reason: FailureReason): RetryCondition {
+  private conditionOf({ isConnected, phase, choice }: InFlightOperation, reason: FailureReason): RetryCondition {
     if (phase === 'unsent') return 'refused';
     switch (reason) {
       case 'timeout':
@@ -483,13 +396,13 @@ class SessionClient {
     }
   }
 
-  private fail(operation: InFlight, reason: FailureReason): void {
+  fail(operation: InFlightOperation, reason: FailureReason): void {
     if (reason === 'timeout') this.late?.unanswered(operation.startedAt);
     const type = operation.lost && operation.f !== 'read' ? 'info' : 'fail';
     this.complete(operation, { type, value: operation.value, reason });
   }
 
-  private complete(operation: InFlight, outcome: OperationOutcome): void {
+  private complete(operation: InFlightOperation, outcome: OperationOutcome): void {
     this.environment.cancelTimer(operation.slot);
     this.inFlight.delete(operation.id);
     this.bySlot[operation.slot] = undefined;
@@ -497,8 +410,6 @@ class SessionClient {
     this.observer.completed(operation, outcome);
   }
 }
-
-const awaitsAnswer = ({ phase }: InFlight): boolean => phase === 'attempting' || phase === 'last';
 
 function historyValue({ op, value = null, expected = null }: KeyValueCommand): Value {
   return op === 'cas' ? [expected, value] : value;
