@@ -126,7 +126,7 @@ const withoutRemedies = without(/service-kinds[\\/][\w-]+[\\/]remedies\.ts$/);
 /** Nor does a page's own script hunt a kind of service. */
 const withoutHunts = without(/service-kinds[\\/][\w-]+[\\/]hunt[\\/]\w+-space\.ts$/);
 
-/** A page has extracts in place of the files that a scenario names, so it parses neither XML nor CSV, and no traces. */
+/** A page has extracts in place of the files that a scenario names, so it parses neither XML nor CSV, and no recordings or traces. */
 const withoutParsers = {
   name: 'without-parsers',
   load: {
@@ -134,7 +134,7 @@ const withoutParsers = {
     handler: () => 'export const SaxesParser = undefined; export default undefined;',
   },
 };
-const withoutTraces = without(/scenario[\\/]files[\\/]spans[\\/]/);
+const withoutRecordings = without(/scenario[\\/]files[\\/](spans[\\/]|recording[\\/]read-recording\.ts$)/);
 
 /** Browsers load pages from the file system, so these are classic scripts that import nothing. */
 const scripts = await Promise.all(
@@ -142,7 +142,7 @@ const scripts = await Promise.all(
     build({
       input,
       platform: 'browser',
-      plugins: [withoutRemedies, withoutHunts, withoutParsers, withoutTraces],
+      plugins: [withoutRemedies, withoutHunts, withoutParsers, withoutRecordings],
       logLevel: 'warn',
       output: { file: join(OUTPUT, `${name}.js`), minify: true, codeSplitting: false, ...format },
     }),

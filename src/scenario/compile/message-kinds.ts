@@ -25,7 +25,7 @@ const UNDECLARED: Readonly<Record<string, string>> = {
     'transfer wrong-range',
   sentinel: 'ask opinion',
   storage: 'write',
-  store: 'gone request response role role-check watch',
+  store: 'gone ping pong request response role role-check watch',
   swim: 'ack exchange gossip nack ping ping-request',
   tcp: 'accept connect data end reset',
   tls: 'alert client-hello finished server-finished server-hello',

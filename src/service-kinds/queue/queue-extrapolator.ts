@@ -90,6 +90,7 @@ export function queueExtrapolator(
     routesByKey: spec.partitions !== undefined,
     regime: (exact) => `${ofLog.regime(exact)} ${queue.slots()}`,
     sampleSize: () => (share > 0 ? SAMPLE_MESSAGES / share : 0),
+    callersLag: ofLog.callersLag,
     needsRequests() {
       const [oldest = kernel.now] = ledger.open.values();
       if (kernel.now - oldest > Math.min(spec.ackTimeout, deliveryLimitOf(spec)) + ROUTINE_RETRIES * spec.retryDelay)

@@ -48,9 +48,10 @@ export function storeExtrapolator(
     },
     noticedWithin: scheme?.entryPoints(spec.options) === 'all' ? callersNoticeWithin(system) : 0,
     backlog: () => sum((shard) => shard.pending() + (hasLog ? lagOf(shard) : 0)),
+    callersLag: () =>
+      shards.some(({ callers }) => callers.awaitRequests()) ? fastForwardMessages.silentReplica(spec.name) : undefined,
     needsRequests() {
       if (!shards[0].routes.areSettled()) return fastForwardMessages.rerouting(spec.name);
-      if (shards.some(({ callers }) => callers.awaitRequests())) return fastForwardMessages.silentReplica(spec.name);
       downSince = hasLog || spec.voters.every(cluster.isRunning) ? undefined : (downSince ?? kernel.now);
       return kernel.now < (downSince ?? -Infinity) + MISSED_WRITES_MAX
         ? fastForwardMessages.missingWrites(spec.name)

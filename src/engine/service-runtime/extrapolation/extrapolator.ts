@@ -65,6 +65,8 @@ export interface Extrapolator extends Meter {
   regime(exact: boolean): string;
   /** Why requests have to be simulated now, as a clause for users; undefined if they need not. */
   needsRequests(): string | undefined;
+  /** The same, for callers that learn of a change only from failed requests. A window that begins then has failures of no regime. */
+  callersLag?(): string | undefined;
   /** Whether its timers may stand still: no request is in flight, and no timer is about to change anything. */
   isIdle(): boolean;
   /**

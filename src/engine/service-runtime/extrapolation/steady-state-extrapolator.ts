@@ -28,6 +28,7 @@ export interface SteadyService {
   readonly noticedWithin?: Micros;
   /** See `Extrapolator.needsRequests`. */
   needsRequests?(): string | undefined;
+  readonly callersLag?: Extrapolator['callersLag'];
   /** Requests in flight, and writes that a running replica has yet to apply. */
   backlog?(): number;
 }
@@ -80,6 +81,7 @@ export function steadyStateExtrapolator(
       steadyState.converged === undefined || stateName() !== undefined
         ? service.needsRequests?.()
         : fastForwardMessages.notConverged(name),
+    callersLag: service.callersLag,
     isIdle: () => lag() === '' && (steadyState.idle() !== undefined || steadyState.stalled?.() !== undefined),
     isSettled: () => lag() === '' && stateName() !== undefined,
     backlog: () => service.backlog?.() ?? 0,

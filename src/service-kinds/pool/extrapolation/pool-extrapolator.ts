@@ -116,9 +116,10 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     nextChange: () => regime.nextChange,
     stepVariant: () => stepVariant,
     sampleSize: () => REQUESTS_PER_SERVER * regime.layout.machines.length,
+    callersLag: () =>
+      connections().some((caller) => caller.isBehind()) ? fastForwardMessages.reconnecting(spec.name) : undefined,
     needsRequests() {
       if (ejections.needsRequests()) return fastForwardMessages.ejecting(spec.name);
-      if (connections().some((caller) => caller.isBehind())) return fastForwardMessages.reconnecting(spec.name);
       const isStarting = spec.startUp.cpu && table.slots.some(({ living }) => living?.startUp.workLeft);
       return isStarting ? fastForwardMessages.startUpWork(spec.name) : undefined;
     },

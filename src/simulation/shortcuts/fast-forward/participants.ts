@@ -167,6 +167,14 @@ export class Participants {
       const reason = extrapolator.needsRequests();
       if (reason !== undefined) return reason;
     }
+    return this.callersLag();
+  }
+
+  callersLag(): string | undefined {
+    for (const extrapolator of this.extrapolators) {
+      const reason = extrapolator.callersLag?.();
+      if (reason !== undefined) return reason;
+    }
     return undefined;
   }
 

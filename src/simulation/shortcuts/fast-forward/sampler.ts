@@ -41,8 +41,8 @@ interface OpenWindow {
   readonly start: Micros;
   readonly end: Micros;
   readonly regime: string;
-  /** Why a service needed its requests simulated at the start. Their failures are not those of the regime. */
-  readonly needed: string | undefined;
+  /** See `Extrapolator.callersLag`. */
+  readonly lag: string | undefined;
   readonly backlogs: readonly number[];
   readonly counts: ReturnType<ChangeWatch['counts']>;
   readonly failedOrOverdue: number;
@@ -123,7 +123,7 @@ export class WindowSampler {
       start,
       end,
       regime,
-      needed: participants.needsRequests(),
+      lag: participants.callersLag(),
       backlogs: participants.backlogs(),
       counts: changes.counts(),
       failedOrOverdue: changes.failedOrOverdue(),
@@ -148,7 +148,7 @@ export class WindowSampler {
     const { participants, counter, changes, offered, store } = this.parts;
     const { start, end, regime, oversampled } = open;
     if (changes.steadyFrom > start || this.regimeAt(start) !== regime) return { reason: reasons.disturbance };
-    const needed = participants.needsRequests() ?? open.needed;
+    const needed = participants.needsRequests() ?? open.lag;
     if (needed !== undefined) return { reason: needed };
     const window: SampledWindow = {
       seconds: toSeconds(end - start),
