@@ -1,5 +1,6 @@
 /** The short version of `npm run validate -- reports`, and its checks on reports that are wrong on purpose. */
 
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { agreesWithItself, subjectOfReport } from '../../bench/reports/agrees-with-itself.ts';
 import { smallSubject } from '../../bench/reports/generate.ts';
@@ -8,18 +9,26 @@ import { holds, readNumber } from '../../bench/reports/printed.ts';
 import { binsAddUp, causesFitPeriods } from '../../bench/reports/properties/harms.ts';
 import { failuresFitIncidents } from '../../bench/reports/properties/incidents.ts';
 import { sameByAnyMethod } from '../../bench/reports/same-by-any-method.ts';
+import { readSource } from '../../src/host/files/load-scenario.ts';
 import { breadth } from '../full.ts';
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
-// In scenarios 24 and 54, a time without a success was in no incident. In 183, a cause had more losses than the time that was printed for it.
-it.each([...numbers(breadth({ ci: 8, full: 40 })), 24, 54, 183])(
-  'the report of scenario %d agrees with itself',
-  (number) => {
-    const subject = subjectOfReport(number);
-    expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
-  },
-);
+it.each(numbers(breadth({ ci: 8, full: 40 })))('the report of scenario %d agrees with itself', (number) => {
+  const subject = subjectOfReport(number);
+  expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
+});
+
+// These generated scenarios are stored, since a number stands for another one as soon as the generator draws a new key.
+it.each([
+  ['outage-in-no-incident-1.yaml', 24],
+  ['outage-in-no-incident-2.yaml', 54],
+  ['cause-beyond-its-period.yaml', 183],
+])('the report of %s agrees with itself', (name, number) => {
+  const read = readSource(join(import.meta.dirname, 'reports', name));
+  if (!read.ok) throw new Error(`${name} cannot be read`);
+  expect(agreesWithItself({ ...subjectOfReport(number), source: read.source }, number)).toEqual([]);
+});
 
 // In scenario 152, the wider bins of a longer run joined two incidents.
 it.each([...numbers(breadth({ ci: 4, full: 20 })), 152])(
