@@ -44,7 +44,7 @@ const withoutCase = (asked: 'memory' | 'drift' | 'everyRequest' | 'neverIdle'): 
     return uses.some(({ question }) => isObstacle(ask(...question))) ? [] : path;
   });
 
-/** These remember for a time that the scenario sets, and one sentence of the page covers them all. */
+/** These remember for a short time, or one that the scenario sets, and one sentence of the page covers them all. */
 const TIMERS = [
   'pool.startUp',
   'pool.routing.view',
@@ -58,6 +58,7 @@ const TIMERS = [
   'client.retry',
   'client.hedge',
   'client.circuitBreaker',
+  'client.sharedConnection',
   'service.callersLag',
 ];
 
