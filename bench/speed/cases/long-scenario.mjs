@@ -20,7 +20,7 @@ export function run({ root = ROOT, command, file, words = [] }) {
     const call = [command, file, ...words, '--jobs', '1', '--json', '--out', out];
     const { stdout, ...used } = timeCommand([join(root, 'dist/program/main.js'), ...call], root);
     const { availability, estimate } = JSON.parse(stdout).summary ?? {};
-    const { nines } = availability?.time ?? {};
+    const { nines } = availability?.time ?? availability?.requests ?? {};
     return { ...used, nines, margin: estimate?.precision.achieved, events: estimate?.events, availability };
   } finally {
     rmSync(out, { recursive: true });
