@@ -79,7 +79,10 @@ describe('a primary', () => {
     expect(replica.quiescence?.(() => true)?.toleratedSilence).toBe(230);
     for (host.now of [230, 231]) write();
     read();
-    expect(answers).toEqual([{ status: 'not-leader' }, { status: 'ok', value: null }]);
+    expect(answers).toEqual([
+      { status: 'not-leader', servesReads: true },
+      { status: 'ok', value: null },
+    ]);
   });
 
   it('when deposed, reports open writes as unknown and redirects held ones', () => {
