@@ -28,7 +28,7 @@ export const commonKeysPage = () =>
             ['An optional part', 'The part is left out.', '`healthChecks: none`, `controlPlane: none`'],
             ['A list that is empty by default', 'An empty list.', '`calls: none`, `faults: none`'],
             ['An amount that is zero by default', 'Zero.', '`errors: none`'],
-            ['A limit', 'No limit.', '`maxConnections: none`, `queue: {limit: none, timeout: none}`'],
+            ['A limit', 'No limit.', '`timeout: none`, `maxConnections: none`, `queue: {limit: none, timeout: none}`'],
             ['A switch', '`false`.', '`preVote: none`'],
           ],
         ),

@@ -88,6 +88,7 @@ const SETTINGS = {
       'a client with a closed loop': 'clients.users: {target: main, concurrency: 100, think: 100ms}',
       '`hedge` without a `policy`': 'clients.users.hedge: {after: 50ms}',
       '`circuitBreaker`': 'clients.users.circuitBreaker: {}',
+      '`timeout: none`': 'clients.users.timeout: none',
       '`maxConnections`': 'clients.users.maxConnections: 100',
       '`dns` or `proxy`': callsStore('dns: {ttl: 5s}'),
       '`persistentConnections`': 'clients.users.persistentConnections: {lifetime: 1min}',

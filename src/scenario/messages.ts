@@ -417,6 +417,10 @@ export const messages = {
       expected: key === 'value' ? 'a write, a cas or an append' : 'a cas',
     }),
   oneZoneOnly: () => say('conflict', 'a scripted client has one machine', { expected: 'one zone' }),
+  probeWithoutTimeout: () =>
+    say('conflict', 'a probe needs a timeout: the service counts as down while probes get no answer within it', {
+      expected: 'a duration such as 1s',
+    }),
   notForProbes: (key: string) => say('conflict', `${key} does not apply to a probe: it writes a key per zone`),
 
   // Faults.

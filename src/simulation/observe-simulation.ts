@@ -134,6 +134,7 @@ export function observeSimulation(
       zones: client.zones,
       users: client.users,
       hasTotal: hasLatencyTotal(client, scenario.services),
+      hasNoTimeout: client.timeout === Infinity,
       probe: observedProbe(simulation, client),
     })),
     start,

@@ -7,7 +7,7 @@ import type { Micros } from '../../core/time.ts';
 export interface CallPolicy {
   /**
    * The time limit for all attempts together. Where deadlines propagate, it never exceeds the remaining time of the
-   * upstream request.
+   * upstream request. Infinity: the caller waits for ever.
    */
   readonly timeout: Micros;
   /** The time limit for one attempt. `next-attempt.ts` has the rule. */

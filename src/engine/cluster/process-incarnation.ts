@@ -95,8 +95,12 @@ export class ProcessIncarnation implements Environment<Message, unknown>, Corres
     const { self } = this;
     const { kernel, timers, timer, clocks } = this.parts;
     const wait = clocks.machineDelay(this.clock, delay);
-    if (!(wait > Number.NEGATIVE_INFINITY))
-      throw new RangeError(`timer ${id} was set to ${delay}: a delay is a number of microseconds`);
+    if (!Number.isFinite(wait)) {
+      if (!(wait > 0)) throw new RangeError(`timer ${id} was set to ${delay}: a delay is a number of microseconds`);
+      // The queue would look at an event that is never due again and again.
+      this.cancelTimer(id);
+      return;
+    }
     const handle = timers.get(self, id);
     if (handle <= 0 || !kernel.rearm(handle, wait)) timers.set(self, id, kernel.after(wait, timer, self, id));
   }

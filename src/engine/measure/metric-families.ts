@@ -24,7 +24,7 @@ export const metricFamilies: ReadonlyMap<string, MetricFamily> = families;
 const RESERVED =
   `alerts answeredAtEnd availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
   failoverByStore failovers fastForward finalState fingerprint harmOverTime histories incidents latency latencyOverTime latencySimulated load lostRequests
-  blindSafeguards loadBalance overview objective pluginWarnings rareEvents repair seed services skippedSeconds system timeline timeouts unanswered unchecked untouchedFaults violations
+  blindSafeguards loadBalance neverAnswered overview objective pluginWarnings rareEvents repair seed services skippedSeconds system timeline timeouts unanswered unchecked untouchedFaults violations
   latencyTotals peakLoad percentiles virtualSeconds windowedUserUptime`.split(/\s+/);
 
 const CHOICES = {

@@ -10,6 +10,8 @@ export interface ObservedClient {
   readonly users: number;
   /** Its operations together also have the latency `call`. */
   readonly hasTotal?: boolean;
+  /** Its requests may never end. */
+  readonly hasNoTimeout?: boolean;
   readonly probe?: ObservedProbe;
 }
 

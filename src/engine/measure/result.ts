@@ -143,6 +143,8 @@ export interface UntouchedFault {
 export interface RunResult extends RunRecord {
   /** The faults that touched nothing in this run. Absent if there are none. */
   readonly untouchedFaults?: readonly UntouchedFault[];
+  /** With `timeout: none`: the requests that never ended, and for how long the run went on after the period. Absent if there are none. */
+  readonly neverAnswered?: { readonly requests: number; readonly waitedSeconds: number };
   /** The safeguards that had no input when they were needed, as sentences without a full stop. Absent if there are none. */
   readonly blindSafeguards?: readonly string[];
   /** What the thread has noticed about its plug-ins, as sentences without a full stop. Absent if there is nothing. */

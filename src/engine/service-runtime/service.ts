@@ -85,6 +85,8 @@ export interface Service<Group = unknown> {
   health?(context: HealthContext): readonly HealthLog[];
   /** The work that it holds for its consumers, including what they are processing. Required for a kind that `isConsumed`. */
   backlog?(): number;
+  /** The longest time that one of its present requests can need once its turn has come, without its calls. Absent: seconds at most. */
+  longestWork?(): Micros;
   /** How many of its request slots have been in use. Absent: it has no limit of requests in progress. */
   slotUse?(): SlotUse;
   /** What a node has done for it, beyond the counters of the node's machine. Absent: it has no slots, no queue and at most one leader. */

@@ -203,6 +203,7 @@ export const answerNotes = (comparison: Comparison): IntervalNote[] => [
   ...timeoutNotes(comparison),
   ...totalNotes(comparison),
   ...failureNotes(comparison),
+  ...neverAnsweredNotes(comparison),
   ...referenceNotes(comparison),
   ...(comparison.remedies
     ? []
@@ -220,6 +221,11 @@ const failureNotes = (comparison: Comparison): IntervalNote[] =>
           text: `${quoted(variantLabel(comparison, variant))} failed, and is not ranked: ${failure.split('\n')[0]}`,
           isWarning: true,
         },
+  );
+
+const neverAnsweredNotes = (comparison: Comparison): IntervalNote[] =>
+  comparison.variants.flatMap(({ neverAnswered }, variant) =>
+    neverAnswered ? { text: `${quoted(variantLabel(comparison, variant))}: ${neverAnswered}.`, isWarning: true } : [],
   );
 
 const censoredNotes = (comparison: Comparison): IntervalNote[] =>

@@ -79,6 +79,8 @@ export const compileCallPolicy = (
     draft.retry?.on === undefined ? (draft.retry?.attempts ?? 1) > 1 : draft.retry.on.includes('timeout');
   if (
     wantsRetries &&
+    // A caller without a timeout waits on purpose, unless it names timeouts among the failures to retry.
+    (timeout < Infinity || draft.retry?.on !== undefined) &&
     retry.attempts > 1 &&
     draft.attemptTimeout === undefined &&
     target !== null &&

@@ -193,6 +193,8 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
     valueBytes: draft.valueSize ?? standardValueBytes(),
   };
   if (kind === 'probe') {
+    if (draft.timeout === Infinity && node.type === 'map')
+      reporter.report(entryOf(node, 'timeout')?.value ?? key, commonMessages.probeWithoutTimeout());
     const every = draft.every?.value ?? standard.every().value;
     const path = draft.path && compilePath(draft.path, base.target, services, reporter);
     const probe = {

@@ -20,6 +20,7 @@ const poissonMax = (mean: number): number => mean + 10 * Math.sqrt(mean) + 34;
 function mostResponses(client: ClientSpec, window: Micros): number {
   if (client.kind !== 'open' || client.hedge !== undefined || client.retry.policy !== undefined) return Infinity;
   const { arrivals, timeout, retry } = client;
+  if (timeout === Infinity) return Infinity;
   if (arrivals.kind !== 'constant' && arrivals.kind !== 'poisson') return Infinity;
   // A request that ends in the window may have begun one timeout before it.
   const mean = arrivals.rate * toSeconds(window + timeout);

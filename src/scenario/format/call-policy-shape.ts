@@ -138,13 +138,20 @@ export const retryShape: Shape<RetryDraft> = {
     node.type === 'scalar' && node.text === 'off' ? { attempts: 1 } : policyOrNone.decode(node, reporter),
 };
 
+/** The timeout of a whole call. `none` is Infinity. */
+export const callTimeoutShape: Shape<number> = {
+  ...unlimitedOr('duration', { above: 0 }),
+  what: `${positive.what} or "none"`,
+  print: (timeout: number) => (timeout === Infinity ? 'none' : printQuantity('duration', timeout)),
+};
+
 /** The last attempt is not cut short: nothing would come after it. */
 export const attemptTimeoutField = tunable(
   knownAs(
     'perTryTimeout tryTimeout perAttemptTimeout',
     optionalPart(
       asChoice(located(quantity('duration', { above: 0 }))),
-      'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. A later answer is ignored. Without this setting, any attempt may use the rest of `timeout`. A caller of a store, a queue or a file system then also asks the next replica after a third of it, if it has attempts left',
+      'the timeout of each attempt (a first try or a retry) except the last, which may use the rest of `timeout`. A later answer is ignored. Without this setting, any attempt may use the rest of `timeout`. A caller of a store, a queue or a file system then also asks the next replica after a third of it, or of 5 s with `timeout: none`, if it has attempts left',
     ),
   ),
 );

@@ -17,6 +17,7 @@ import { keyIn, type TreeNode } from '../yaml/tree.ts';
 import {
   attemptTimeoutField,
   callerLimitFields,
+  callTimeoutShape,
   connectTimeoutField,
   hedgeShape,
   retryShape,
@@ -64,9 +65,9 @@ const settings = {
     knownAs(
       'deadline requestTimeout',
       inherited(
-        quantity('duration', { above: 0 }),
+        callTimeoutShape,
         DEFAULTS.clientTimeout,
-        'the timeout over all attempts; the call ends earlier if the request that the server is handling reaches its own deadline',
+        'the timeout over all attempts, or `none`; the call ends earlier if the request that the server is handling reaches its own deadline',
       ),
     ),
   ),

@@ -19,6 +19,7 @@ import { arrivalsShape } from './arrivals-shape.ts';
 import {
   attemptTimeoutField,
   callerLimitFields,
+  callTimeoutShape,
   connectTimeoutField,
   hedgeShape,
   retryShape,
@@ -178,9 +179,9 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   timeout: knownAs(
     'deadline requestTimeout',
     inherited(
-      asChoice(titled('client timeout', positive)),
+      asChoice(titled('client timeout', callTimeoutShape)),
       DEFAULTS.clientTimeout,
-      'the timeout of a request over all attempts; a probe has a default of its own, 1 s',
+      'the timeout of a request over all attempts. With `none` the client waits for ever, and a request that never ends counts as lost. A probe needs a timeout, and has a default of its own, 1 s',
     ),
   ),
   attemptTimeout: attemptTimeoutField,

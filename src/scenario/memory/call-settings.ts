@@ -6,7 +6,13 @@ import type { CallPolicy, CircuitBreakerSpec, HedgeSpec, RetrySpec } from '../..
 import { CONNECTION_BACKOFF_MAX } from '../../algorithms/retry/connection-backoff.ts';
 import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import type { Micros } from '../../core/time.ts';
-import { declareSettings, NO_MEMORY, type SettingsTable } from '../../engine/service-runtime/declared-settings.ts';
+import {
+  declareSettings,
+  forEverIf,
+  NO_MEMORY,
+  type SettingContext,
+  type SettingsTable,
+} from '../../engine/service-runtime/declared-settings.ts';
 import type { CallSpec } from '../../engine/service-runtime/egress.ts';
 import { beyondUsualRecovery } from '../../engine/service-runtime/failure-model.ts';
 import { hedgeMemory } from './hedge-memory.ts';
@@ -25,8 +31,16 @@ const hedgeSettings = declareSettings<HedgeSpec, 'after' | 'budget'>({
   cancel: NO_MEMORY,
 });
 
+const whyUnbounded = (timeout: Micros, _: unknown, { name }: SettingContext): string | undefined =>
+  timeout === Infinity ? obstacles.noTimeout(name) : undefined;
+
 export const policySettings: SettingsTable<CallPolicy> = {
-  timeout: NO_MEMORY,
+  // Every shortcut relies on a time by which the requests that have met a fault are over.
+  timeout: {
+    memory: (...question) => forEverIf(whyUnbounded(...question)),
+    everyRequest: whyUnbounded,
+    neverIdle: whyUnbounded,
+  },
   attemptTimeout: NO_MEMORY,
   connectTimeout: NO_MEMORY,
   retry: { memory: (retry) => beyondUsualRecovery(budgetWindow(retry)), inner: retrySettings },

@@ -22,6 +22,7 @@ export const obstacles = {
     `${service} is a ${kind}, and that kind has no fast-forward`,
   limited: (service: string) => `${service} has a rate limit, a connection limit or a circuit breaker`,
   limitedCall: (caller: string) => `a call of ${caller} has a connection pool or a circuit breaker`,
+  noTimeout: (caller: string) => `a call of ${caller} has no timeout, so it can outlast any fault`,
   policy: (called: string, owner: string, predicate: string) => `the ${called} of ${owner} ${predicate}`,
   resized: (pool: string) => `an operation sets the size of ${pool}`,
   routed: (service: string) => `${service} is called through a name or a proxy`,

@@ -6,7 +6,7 @@ import type { EndpointMix } from '../../engine/workload/client.ts';
 import { standardAttemptTimeout } from '../compile/compile-call-policy.ts';
 import { printRecord } from '../decode/record.ts';
 import { printWith } from '../decode/shape.ts';
-import { circuitBreakerShape, hedgeShape, retryShape } from '../format/call-policy-shape.ts';
+import { callTimeoutShape, circuitBreakerShape, hedgeShape, retryShape } from '../format/call-policy-shape.ts';
 import { persistentConnectionsShape, sharedConnectionShape } from '../format/connection-shapes.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
@@ -50,10 +50,13 @@ export const printCallPolicy = (
 ): [string, Written | undefined][] => {
   // Without the key, a file that asks for such retries gets a warning.
   const retriesOnlyErrors =
-    attemptTimeout === timeout && retry.attempts > 1 && retry.attempts !== standard.retry.attempts;
+    attemptTimeout === timeout &&
+    timeout < Infinity &&
+    retry.attempts > 1 &&
+    retry.attempts !== standard.retry.attempts;
   const isWritten = retriesOnlyErrors || attemptTimeout !== standardAttemptTimeout(timeout, retry, target);
   return [
-    ['timeout', differing(timeout, standard.timeout, duration)],
+    ['timeout', timeout === standard.timeout ? undefined : printWith(callTimeoutShape, timeout)],
     ['attemptTimeout', isWritten ? duration(attemptTimeout) : undefined],
     ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
     ['retry', unlessEmpty(printRetry(retry, standard.retry, !isWritten && attemptTimeout < timeout))],

@@ -92,6 +92,7 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
         }),
       ],
       extrapolator: (context) => externalExtrapolator(outages, spec.errors, context),
+      longestWork: () => createDistribution(spec.latency).quantile(0.999),
       monitored: { ready: () => (outages.isDown ? 0 : 1) },
     };
   },

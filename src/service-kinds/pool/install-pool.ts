@@ -18,6 +18,7 @@ import { callRecordsOf } from './caller/in-flight-calls.ts';
 import { ServerDiagnosis } from './diagnose-server.ts';
 import { poolExtrapolator } from './extrapolation/pool-extrapolator.ts';
 import type { CallCounts } from './extrapolation/pool-tally.ts';
+import { longestWorkOf } from './longest-work.ts';
 import {
   type ControlPlaneControls,
   controlPlaneControls,
@@ -51,6 +52,8 @@ import { SlotTable } from './slot-table.ts';
 export interface Pool extends PoolView, MachineControls, ControlPlaneControls, PoolStatistics {
   /** See `RunResult.blindSafeguards`. */
   readonly blindSafeguards: ReadonlySet<string>;
+  /** See `Service.longestWork`. */
+  longestWork(): Micros;
   readonly placement: ServerPlacement;
   /** The `preStop` after which callers have learned that a server has left service discovery. */
   readonly preStop: Micros;
@@ -180,6 +183,7 @@ export function installPool(
     ...controlPlaneControls(table, lifecycle),
     ...poolStatistics(table, ledger, jobs),
     blindSafeguards: analysis.warnings,
+    longestWork: () => longestWorkOf(spec, jobs),
     extrapolator(options) {
       const plain = poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options);
       return services.system ? withCheckCalls(plain, context, services.system, options) : plain;

@@ -193,6 +193,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
         ? (options) => withCache(pool.extrapolator(options), cache, context, options)
         : pool.extrapolator,
       health: ({ trace: observed }) => [watchPoolHealth(observed, spec.name, spec.nodes)],
+      longestWork: pool.longestWork,
       slotUse: () => slotUseOf(pool, cluster),
       serverLoad: serverLoadOf(pool),
       statusOn(node, observed) {

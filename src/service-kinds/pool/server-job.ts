@@ -166,6 +166,14 @@ export class ServerJobs implements RequestRecords {
     return this.numbers[job * NUMBERS + WORK];
   }
 
+  /** The most CPU work of any job that is at a server. */
+  largestWork(): Micros {
+    let largest = 0;
+    for (let job = 0; job < this.made; job++)
+      if (this.words[job * WORDS + SERVER] !== NO_SERVER) largest = Math.max(largest, this.work(job));
+    return largest;
+  }
+
   /** The size of the value that a cache has asked for, or that a load balancer passes on from one; otherwise 0. */
   answerBytes(job: ServerJob): number {
     return this.numbers[job * NUMBERS + ANSWER_BYTES];

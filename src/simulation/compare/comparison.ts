@@ -225,6 +225,8 @@ export interface Variant {
   readonly means: readonly (Interval | null)[];
   /** Present if its plug-in has thrown or looped for ever, with the user's stack frames. It then has no runs. */
   readonly failure?: string;
+  /** With `timeout: none`: a sentence without a full stop about its requests that never ended. Absent if there are none. */
+  readonly neverAnswered?: string;
   /** It misses an expectation that another variant meets, and so ranks below that one. See `CompareSpec.disqualify`. */
   readonly disqualified?: true;
 }

@@ -62,6 +62,7 @@ export function measureRun(
     ...(result.fastForward && { sampling: result.fastForward.clients }),
     ...(result.untouchedFaults && { untouchedFaults: result.untouchedFaults }),
     ...(result.blindSafeguards && { blindSafeguards: result.blindSafeguards }),
+    ...(result.neverAnswered && { neverAnswered: result.neverAnswered }),
     ...(isExamined && { examined: examineHarms(result, summary, scenario) }),
     profile: profileOf?.(result),
   };

@@ -2,6 +2,7 @@
 
 import { isOwnMetric } from '../../engine/measure/policy-metrics.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { neverAnsweredWarnings } from '../never-answered.ts';
 import { blindSafeguardsOf, pluginWarningsOf } from '../run-warnings.ts';
 import { faultNames, untouchedFaultWarnings } from '../untouched-faults.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
@@ -51,7 +52,8 @@ export function withRunNotes(
 ): Comparison {
   const variants = comparison.variants.map((variant, index) => {
     const failure = failures.get(index)?.message;
-    return failure === undefined ? variant : { ...variant, failure };
+    const [neverAnswered] = neverAnsweredWarnings(runs.filter((run) => run.variant === index));
+    return { ...variant, ...(failure !== undefined && { failure }), ...(neverAnswered && { neverAnswered }) };
   });
   const failed = variants.flatMap(({ name, failure }) =>
     failure === undefined ? [] : `${name} failed, and is not ranked: ${failure.split('\n')[0]}`,
@@ -62,7 +64,10 @@ export function withRunNotes(
     ...blindInVariants(comparison, ordered),
     ...leftOutBySkipping(comparison, ordered),
   ];
-  const notes = [...failed, ...unusedInput, ...pluginWarningsOf(ordered)];
+  const neverAnswered = variants.flatMap((variant) =>
+    variant.neverAnswered ? `${variant.name}: ${variant.neverAnswered}` : [],
+  );
+  const notes = [...failed, ...unusedInput, ...neverAnswered, ...pluginWarningsOf(ordered)];
   if (notes.length === 0) return comparison;
   const { scenario } = comparison;
   return {

@@ -4,6 +4,7 @@ import { toSeconds } from '../../core/time.ts';
 import type { RunFacts } from '../../engine/measure/observe-run.ts';
 import type { RunResult } from '../../engine/measure/result.ts';
 import { finishRequests } from '../finish-requests.ts';
+import { neverAnsweredIn } from '../never-answered.ts';
 import { withServiceSeries } from '../observe-servers.ts';
 import { systemCost } from '../system-cost.ts';
 import { untouchedFaults } from '../untouched-faults.ts';
@@ -27,6 +28,7 @@ export function finishRun(run: RunParts, progress: ProgressReporter): RunResult 
     ...(measured.overview && { overview: withServiceSeries(measured.overview, scenario, measured) }),
     cost: systemCost(scenario, measured),
     ...(untouched.length > 0 && { untouchedFaults: untouched }),
+    ...neverAnsweredIn(simulation, measured),
     ...(blind.length > 0 && { blindSafeguards: blind }),
   };
 }

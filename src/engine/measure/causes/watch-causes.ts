@@ -20,6 +20,7 @@ import type { FaultSource } from './fault-sources.ts';
 import type { Loss } from './indirect-sources.ts';
 import { isPrimary, reachOf } from './indirect-sources.ts';
 import type { Blame } from './inquiry.ts';
+import { type OpenRequests, watchOpenRequests } from './open-requests.ts';
 import { StandingLosses } from './standing-losses.ts';
 
 /** Failed probes that have the same blame. */
@@ -133,6 +134,16 @@ const continues = (last: Loss, start: Micros): boolean =>
 const isExplained = ({ f }: Caller, { keepsReplicas }: CallFailure, { source }: Blame): boolean =>
   isCall(f) || (keepsReplicas === true && source !== undefined);
 
+/** A request that never ends was most likely lost this soon after it was made. */
+const LOST_WITHIN: Micros = 5 * SECOND;
+
+/** Without a fault at its start, the request has met a later one, as one in a long queue does. */
+function blameOfOpen(attribution: FailureAttribution, { caller, madeAt }: OpenRequests, { end }: Period): Blame {
+  const failure = { service: caller.service, symptom: 'no-answer', caller: caller.node, since: madeAt } as const;
+  const early = attribution.attribute({ ...failure, until: Math.min(madeAt + LOST_WITHIN, end), timedOut: true });
+  return early.source === undefined ? attribution.attribute({ ...failure, until: end, timedOut: true }) : early;
+}
+
 /** To be called after the health logs have subscribed to the trace. */
 export function watchCauses(
   trace: Trace,
@@ -148,6 +159,7 @@ export function watchCauses(
   const lost = new LossLog();
   let traced: ReturnType<TraceLosses> = new Map();
   const standing = new StandingLosses();
+  const openRequests = watchOpenRequests(trace, clients, period);
   let watcher: Parameters<CauseWatch['onLost']>[0] | undefined;
 
   const addProbe = ({ node, client, f }: Caller, start: Micros, blame: Blame): void => {
@@ -206,9 +218,17 @@ export function watchCauses(
     },
     finish(errors) {
       trace.operations.flush();
-      for (const [service, { [UNANSWERED]: count }] of Object.entries(errors)) {
+      const blamed = new Map<string, number>();
+      for (const open of openRequests()) {
+        const blame = blameOfOpen(attribution, open, period);
+        lost.add(blame, open.madeAt, period.end, open.count);
+        watcher?.(blame, open.madeAt, open.count);
+        blamed.set(open.caller.service, (blamed.get(open.caller.service) ?? 0) + open.count);
+      }
+      for (const [service, { [UNANSWERED]: all = 0 }] of Object.entries(errors)) {
+        const count = all - (blamed.get(service) ?? 0);
         const failure = { service, symptom: 'no-answer', caller: -1, since: period.end, until: period.end } as const;
-        if (count !== undefined) lost.add(attribution.attribute(failure), period.end, period.end, count);
+        if (count > 0) lost.add(attribution.attribute(failure), period.end, period.end, count);
       }
       traced = traceLosses(lost.losses);
       return countByAttribution(lost.losses, traced);

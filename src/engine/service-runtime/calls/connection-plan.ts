@@ -12,7 +12,9 @@ export function connectionPlanOf(
 ): ConnectionPlan | undefined {
   const limit = sharedConnection?.timeout;
   if (streamTimeout !== undefined && limit === undefined) return undefined;
+  // TCP stops retransmitting even if the caller waits for ever.
+  const wait = timeout === Infinity ? TCP_TIMEOUT : timeout;
   return (sharedConnection ?? persistentConnections) === undefined
-    ? { kind: 'separate', waitMax: Math.max(timeout, checks?.waitMax ?? 0) }
+    ? { kind: 'separate', waitMax: Math.max(wait, checks?.waitMax ?? 0) }
     : { kind: 'shared', timeout: limit ?? TCP_TIMEOUT, checks };
 }

@@ -7,7 +7,7 @@ import { decodeDefault, longRecord, optional, required, withDefault } from '../.
 import { choice, references } from '../../../scenario/decode/scalars.ts';
 import { asCondition, knownAs, tunable } from '../../../scenario/decode/setting.ts';
 import { refine, type Shape } from '../../../scenario/decode/shape.ts';
-import { attemptTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
+import { attemptTimeoutField, callTimeoutShape, retryShape } from '../../../scenario/format/call-policy-shape.ts';
 import { callShape } from '../../../scenario/format/call-shape.ts';
 import { serviceKindField } from '../../../scenario/format/service-fields.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
@@ -51,9 +51,9 @@ function cacheRecord(vocabulary: Vocabulary) {
     ...cacheFields(vocabulary),
     timeout: tunable(
       withDefault(
-        positive,
+        callTimeoutShape,
         ORIGIN_TIMEOUT,
-        "the timeout of a call to the origin, over all attempts; it ends earlier if the request's deadline passes",
+        "the timeout of a call to the origin, over all attempts, or `none`; it ends earlier if the request's deadline passes",
       ),
     ),
     attemptTimeout: attemptTimeoutField,

@@ -14,7 +14,12 @@ import { decodeDefault, longRecord, optional, required, withDefault } from '../.
 import { references } from '../../../scenario/decode/scalars.ts';
 import { asCondition, knownAs, tunable } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
-import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
+import {
+  attemptTimeoutField,
+  callTimeoutShape,
+  connectTimeoutField,
+  retryShape,
+} from '../../../scenario/format/call-policy-shape.ts';
 import {
   FORWARD_TO,
   persistentConnectionsField,
@@ -91,12 +96,12 @@ const balancerRecord = (vocabulary: Vocabulary) =>
       knownAs(
         'requestTimeout timeoutServer deadline',
         withDefault(
-          quantity('duration', { above: 0 }),
+          callTimeoutShape,
           {
             text: '1min',
             source: 'an assumption; the timeout of the client is usually shorter, and ends the call first',
           },
-          'how long the load balancer waits for a backend, over all attempts',
+          'how long the load balancer waits for a backend, over all attempts; `none` for no limit',
         ),
       ),
     ),

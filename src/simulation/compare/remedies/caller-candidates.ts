@@ -6,6 +6,7 @@ import { followsLoad } from '../../../engine/measure/incidents/causes.ts';
 import { hasPooledHandshakes } from '../../../engine/service-runtime/calls/store-routes.ts';
 import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { calledBy, callsTo, isBalancer, type WrittenCall } from './calls.ts';
 import {
   ANY_CAUSE,
@@ -44,10 +45,12 @@ const timeOf = ({ policy, deadline }: WrittenCall): Micros => Math.min(policy.ti
 
 /** An attempt that waits for the whole timeout leaves no time for a retry. */
 const timeForRetries: Edit = (call) =>
+  Number.isFinite(timeOf(call)) &&
   call.policy.attemptTimeout > timeOf(call) / 2 && [[`${call.path}.attemptTimeout`, roundTime(timeOf(call) / 4)]];
 
 /** A timeout of attempts that the file sets must stay within the new timeout. */
 function withTimeout({ path, policy }: WrittenCall, timeout: Micros, { written }: RemedyContext): ChangeSettings {
+  if (timeout === Infinity) return [];
   const outlasts = written(`${path}.attemptTimeout`) !== undefined && policy.attemptTimeout > timeout;
   const keys = outlasts ? ['timeout', 'attemptTimeout'] : ['timeout'];
   return keys.map((key) => [`${path}.${key}`, roundTime(timeout)]);
@@ -81,7 +84,7 @@ function retryCandidates({ name }: BaseSpec, calls: readonly WrittenCall[], cont
         retrying,
         (call) =>
           context.written(`${call.path}.attemptTimeout`) !== undefined && [
-            [`${call.path}.attemptTimeout`, roundTime(call.policy.timeout)],
+            [`${call.path}.attemptTimeout`, call.policy.timeout === Infinity ? 'none' : roundTime(call.policy.timeout)],
           ],
       ),
       against: [...SATURATION, ...SLOWNESS],
@@ -306,6 +309,15 @@ function waitingCandidates(spec: BaseSpec, calls: readonly WrittenCall[], contex
       at: [...calledBy(context.scenario, name)],
       promise: 0.2,
       caveat: 'redefines success',
+    },
+    {
+      name: `a timeout for calls to ${name}`,
+      settings: edited(
+        [...required, ...optional],
+        (call) => timeOf(call) === Infinity && [[`${call.path}.timeout`, DEFAULTS.clientTimeout.text]],
+      ),
+      against: WAITING,
+      promise: 0.5,
     },
     {
       name: `shorter timeouts for calls to ${name}`,
