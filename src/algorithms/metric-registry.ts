@@ -1,11 +1,46 @@
 /** The metrics that registered algorithms declare, and the checks of declarations and of recorded values. */
+
 import { addToRegistry, checkMembers, type RegisteredKind, whileInRegistry } from '../core/add-to-registry.ts';
+import type { Parameter, ParameterValue } from '../core/parameters.ts';
 import type { MeteredAlgorithm, PolicyMetric, RecordMetric } from './own-metrics.ts';
 
 let metrics: ReadonlyMap<string, PolicyMetric> = new Map();
 
 /** The metrics of all registered algorithms, by name. Each change makes a new map. */
 export const policyMetrics = (): ReadonlyMap<string, PolicyMetric> => metrics;
+
+/** An option that declares `limits`. */
+export interface LimitingOption {
+  readonly algorithm: string;
+  readonly option: string;
+  readonly parameter: Parameter;
+  /** The name and the title of its counter. */
+  readonly metric: string;
+  readonly title: string;
+  readonly alternative: ParameterValue;
+}
+
+const limiting = new Map<string, LimitingOption>();
+
+/** Those of all registered algorithms. */
+export const limitingOptions = (): LimitingOption[] => [...limiting.values()];
+
+/** Throws a TypeError that says what is wrong with a declaration. */
+function limitingOptionsOf({ name: algorithm, options, metrics: declared = {} }: MeteredAlgorithm): LimitingOption[] {
+  return Object.entries(options ?? {}).flatMap(([option, parameter]) => {
+    if (parameter?.limits === undefined) return [];
+    const { counter: metric, alternative } = parameter.limits ?? {};
+    const refuse = (need: string): never => {
+      throw new TypeError(`the option "${option}" of ${algorithm} declares \`limits\`, and needs ${need}`);
+    };
+    if (parameter.default === undefined) refuse('a default');
+    if (alternative === undefined || typeof alternative !== typeof parameter.default)
+      refuse('an `alternative` of the same type as its default');
+    if (declared[metric]?.measures !== 'sum')
+      refuse("a `counter` that names one of its `metrics` with measures: 'sum'");
+    return { algorithm, option, parameter, metric, title: declared[metric].title, alternative };
+  });
+}
 
 const CHOICES = {
   measures: ['sum', 'mean'],
@@ -34,19 +69,22 @@ function problemOf(name: string, metric: PolicyMetric): string | undefined {
 }
 
 /** Throws a TypeError that says what is wrong with a declaration. */
-export function checkMetrics({ name: algorithm, metrics: declared }: MeteredAlgorithm): void {
+export function checkMetrics(metered: MeteredAlgorithm): void {
+  const { name: algorithm, metrics: declared } = metered;
   if (typeof (declared ?? {}) !== 'object' || (Array.isArray(declared) && declared.length > 0))
     throw new TypeError(`the metrics of ${algorithm} must be an object such as ${EXAMPLE}`);
   for (const [name, metric] of Object.entries(declared ?? {})) {
     const problem = problemOf(name, metric);
     if (problem !== undefined) throw new TypeError(`the metric "${name}" of ${algorithm} ${problem}`);
   }
+  limitingOptionsOf(metered);
 }
 
 /** The first declaration of a name gives it its title. */
 export function declareMetrics(algorithm: MeteredAlgorithm): void {
   const added = Object.entries(algorithm.metrics ?? {}).filter(([name]) => !metrics.has(name));
   if (added.length > 0) metrics = new Map([...metrics, ...added]);
+  for (const each of limitingOptionsOf(algorithm)) limiting.set(`${each.algorithm}.${each.option}`, each);
 }
 
 /** `addToRegistry` for an algorithm that may declare metrics. */

@@ -21,7 +21,11 @@ export interface PolicyEnvironment {
 }
 
 /** Gives each policy of one pool or caller its `record`. */
-export type PolicyRecorder = (policy: RequestPolicy) => RecordMetric;
+export interface PolicyRecorder {
+  (policy: RequestPolicy): RecordMetric;
+  /** Counts that a limit of the pool or the caller has acted. Such a count is no metric. */
+  readonly countLimit?: (counter: string) => void;
+}
 
 /** What the environments of one caller's policies are made from. */
 export interface PolicySite extends Omit<PolicyEnvironment, 'record'> {

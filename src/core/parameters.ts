@@ -49,6 +49,11 @@ export interface Parameter {
   readonly offIfAbsent?: boolean;
   /** An operator chooses its value, and no guarantee rests on it. The searches for causes and remedies may try other values. */
   readonly tunable?: boolean;
+  /**
+   * For an option whose default limits or protects. `counter`: the algorithm's metric, a sum, that counts how often it acted. If a scenario
+   * leaves the option out and the count is large, `run` and `compare` try `alternative`, and name the default if the answer moves.
+   */
+  readonly limits?: { readonly counter: string; readonly alternative: ParameterValue };
   /** What other tools call it, separated by spaces. An error message leads from these words to the parameter. */
   readonly knownAs?: string;
   /** For an option that a scenario has to set: a value in YAML, which the algorithm's example in `fivenines list` shows. */

@@ -5,6 +5,7 @@ import { traitsOfFault } from '../engine/faults/registry.ts';
 import type { ObservedAlerts } from '../engine/measure/alerts/watch-alerts.ts';
 import { detectionFamily } from '../engine/measure/detection/detection-metrics.ts';
 import { watchDetection } from '../engine/measure/detection/watch-detection.ts';
+import { limitCountersOf } from '../engine/measure/limit-counts.ts';
 import type { ObserveRunOptions, ServiceObserver } from '../engine/measure/observe-options.ts';
 import { observeRun, type RunObserver } from '../engine/measure/observe-run.ts';
 import type { ObservedProbe } from '../engine/measure/observed-client.ts';
@@ -65,6 +66,7 @@ function observeServices(simulation: Simulation, context: ObserveContext, sumsFr
   const detection = observeDetectors(simulation, context);
   const policies = policyMetersOf(simulation.kernel);
   policies.period = context.period;
+  limitCountersOf(simulation.kernel).period = context.period;
   const finish = () => ({
     [policyFamily.section]: policies.results(context.skipped() > 0),
     ...gated?.results(),

@@ -26,10 +26,25 @@ export const includesCondition = (conditions: readonly RetryCondition[], conditi
 export const isRetried = ({ on }: Pick<RetrySpec, 'on'>, condition: RetryCondition): boolean =>
   on === undefined || includesCondition(on, condition);
 
+export const RETRY_COUNTERS = { retried: 'retried calls', refused: 'refused retries' } as const;
+
 /** For one incarnation of a caller. Throws a RangeError for an unknown policy. */
 export function createRetrier({ policy: chosen, budget }: RetrySpec, site: PolicySite): Retrier {
   const policy = chosen === undefined ? retryBudget : retryPolicyNamed(chosen.name);
-  return policy.create(environmentOf(policy, site), chosen?.options ?? { ...inFull(budget) });
+  const retrier = policy.create(environmentOf(policy, site), chosen?.options ?? { ...inFull(budget) });
+  const count = site.recorder?.countLimit;
+  if (count === undefined) return retrier;
+  return {
+    called: retrier.called?.bind(retrier),
+    succeeded: retrier.succeeded?.bind(retrier),
+    failed: retrier.failed?.bind(retrier),
+    retry(attempt, backoff) {
+      const delay = retrier.retry(attempt, backoff);
+      if (delay === undefined) count(RETRY_COUNTERS.refused);
+      else if (attempt.number === 1) count(RETRY_COUNTERS.retried);
+      return delay;
+    },
+  };
 }
 
 /**

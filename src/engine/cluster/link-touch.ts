@@ -4,6 +4,8 @@ export interface LinkTouch {
   isTouched: boolean;
   /** Until then: the kinds of the messages that a fault for one kind has let pass. */
   readonly otherKinds: Set<string>;
+  /** The messages that an attack has let pass because it had reached its `count`. */
+  spared: number;
 }
 
 /** Whether a fault for messages of the kind `wanted`, or for all, applies to one of the kind `met`. */

@@ -11,6 +11,7 @@ export class FaultReach implements LinkTouch {
   /** It has affected a message, a connection or another fault. */
   isTouched = false;
   readonly otherKinds = new Set<string>();
+  spared = 0;
   /** The machines on which it has acted. Whether that matters depends on what runs there. */
   readonly machines = new Set<NodeId>();
   /** By machine: the injections that have not been found to lie within another fault's outage. */

@@ -3,11 +3,13 @@
  * extrapolated, so a run that skips time leaves them out.
  */
 
-import { checkingRecord, policyMetrics } from '../../algorithms/metric-registry.ts';
+import { checkingRecord, limitingOptions, policyMetrics } from '../../algorithms/metric-registry.ts';
 import type { MeteredAlgorithm, PolicyMetric, RecordMetric } from '../../algorithms/own-metrics.ts';
+import type { PolicyRecorder } from '../../algorithms/request-policy.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import { aggregateMetrics } from './combine/aggregate-metrics.ts';
+import { type LimitCounts, limitCountersOf } from './limit-counts.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
 import { type DeclaredMetric, type MetricFamily, WITHOUT_TOTALS } from './metric-family.ts';
 
@@ -67,8 +69,9 @@ class PolicyMeters {
   }
 
   /** The sums of an algorithm are 0 from when it gets its `record`. */
-  recorderOf(owner: string): (algorithm: MeteredAlgorithm) => RecordMetric {
-    return (algorithm) => {
+  recorderOf(owner: string): ((algorithm: MeteredAlgorithm) => RecordMetric) & Pick<PolicyRecorder, 'countLimit'> {
+    const counters = limitCountersOf(this.clock);
+    const recorder = (algorithm: MeteredAlgorithm): RecordMetric => {
       const check = checkingRecord(algorithm);
       for (const [name, { measures }] of Object.entries(algorithm.metrics ?? {})) {
         const tallies = getOrCreate(this.byOwner, owner, () => new Map<string, Tally>());
@@ -82,6 +85,20 @@ class PolicyMeters {
         tally.count++;
       };
     };
+    return Object.assign(recorder, { countLimit: (counter: string) => counters.count(counter, owner) });
+  }
+
+  /** The metrics that options name as their counters, also if time was skipped. */
+  limitCounts(): LimitCounts {
+    const sumsOf = (metric: string): [string, number][] =>
+      [...this.byOwner].flatMap(([owner, tallies]) => {
+        const sum = tallies.get(metric)?.sum;
+        return sum ? [[owner, sum]] : [];
+      });
+    const counted = limitingOptions().map(({ metric }) => [metric, sumsOf(metric)] as const);
+    return Object.fromEntries(
+      counted.flatMap(([metric, sums]) => (sums.length > 0 ? [[metric, Object.fromEntries(sums)]] : [])),
+    );
   }
 
   /** By owner. A mean of no values is left out. */

@@ -20,12 +20,14 @@ import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './
 import type { MeasuredCauses } from './causes/measured-causes.ts';
 import type { MechanismActivity } from './causes/watch-mechanisms.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
+import type { TestedDefaults } from './defaults-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
 import type { ChosenMethod, IncidentEstimate, RoughAnswer } from './estimate-result.ts';
 import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { FinalState, FinalStateSummary } from './final-state.ts';
 import type { HarmOverTime } from './harm-log.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
+import type { LimitCounts } from './limit-counts.ts';
 import type { MetricFamily } from './metric-family.ts';
 import type { ObjectiveSummary, RunObjective } from './objective/objective.ts';
 import type { BalanceSummary, ServiceBalance } from './overview/balance-result.ts';
@@ -42,6 +44,7 @@ import type { RunTraffic } from './traffic-metrics.ts';
 export type * from './alerts/alert-result.ts';
 export type * from './availability/availability-result.ts';
 export type * from './changes/change-result.ts';
+export type * from './defaults-result.ts';
 export type * from './estimate-result.ts';
 export type * from './incidents/incident-result.ts';
 export type * from './overview/balance-result.ts';
@@ -208,6 +211,8 @@ export interface RunResult extends RunRecord {
   readonly lostOverTime?: LostOverTime;
   /** Kept with the overview, by metric, if the run had another harm. */
   readonly harmOverTime?: Readonly<Record<string, HarmOverTime>>;
+  /** Absent if no limit acted. */
+  readonly limitCounts?: LimitCounts;
   /** Absent if no mechanism acted. */
   readonly activity?: readonly MechanismActivity[];
   /** Absent in samples of an estimate, and in runs of earlier releases. */
@@ -393,6 +398,8 @@ export interface Result {
   readonly overviewFinalState?: FinalState;
   /** Absent without a loss, in an estimate, and in results of earlier releases. */
   readonly causes?: MeasuredCauses;
+  /** Absent unless a default that the file does not state has acted often, and before version 0.9.0. */
+  readonly defaults?: TestedDefaults;
   /** By service, in cores: the work of the first attempts, as a mean over the runs, if that is more than it can use. */
   readonly coreShortages?: Readonly<Record<string, { readonly offered: number; readonly usable: number }>>;
   /** The declarations of the sections that plug-ins added to the summary. Absent if there are none. */

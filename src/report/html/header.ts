@@ -1,6 +1,7 @@
 import type { Result } from '../../engine/measure/result.ts';
 import { formatOutcome } from '../expectation-value.ts';
 import { unmeasuredSentence } from '../findings/cause-tables.ts';
+import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { answerLine, answerWarnings, causeLine } from '../findings/messages.ts';
@@ -40,6 +41,11 @@ const missedExpectations = ({ harms }: RunFindings, result: Result): Html[] =>
         html`<p class="missed"><code>${outcome.expression}</code> ${outcome.value === null ? '' : 'measured '}${formatOutcome(outcome, result)}</p>`,
     );
 
+const decidingDefaults = ({ defaults }: Result): Html[] =>
+  (defaults?.deciding ?? []).map(
+    (deciding) => html`<p class="warning"><b>${DEFAULT_LABEL}</b> ${holdNumbers(decidingText(deciding))}.</p>`,
+  );
+
 function numberRow(findings: RunFindings, result: Result): Html {
   const items = keyNumbers(findings, result).map(
     ({ label, value, note, isBad }) =>
@@ -61,7 +67,7 @@ export function renderHeader(
   return html`<header>${play !== undefined && html`<a class="button" id="play" href="${play}" data-seed="${seed}">▶ Play this run</a>`}
 <div class="question"><h1>${result.scenario.name}</h1> ${verdictMark(result)}</div>
 <p class="answer"><span>${holdNumbers(answerLine(findings, result))}</span> <small>${holdNumbers(causeLine(findings, result) ?? '')}</small></p>
-${missedExpectations(findings, result)}${numberRow(findings, result)}
+${decidingDefaults(result)}${missedExpectations(findings, result)}${numberRow(findings, result)}
 ${unmeasured && html`<p class="quiet">${holdNumbers(unmeasured)}</p>`}
 ${warnings.map((text) => html`<p class="warning">${holdNumbers(text)}</p>`)}</header>`;
 }

@@ -13,9 +13,10 @@ import {
   untilSentence,
 } from '../comparison/messages.ts';
 import { sentences } from '../comparison/picture-view.ts';
+import { countsTable } from '../findings/default-messages.ts';
 import { capitalized } from '../metric-title.ts';
 import { remedySections } from '../remedies/remedies-text.ts';
-import { createPaint, fittedTable, joinSections, type Paint, plain, wrap } from './typeset.ts';
+import { createPaint, fittedTable, joinSections, type Paint, plain, tableOrRecords, wrap } from './typeset.ts';
 import { variantTables } from './variant-tables.ts';
 
 export interface ComparisonStyle {
@@ -54,8 +55,10 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
       ...painted('yellow', caveat, comparison.isRough ? unfinishedText(comparison) : '', ...warnings),
     ],
   ];
+  const counts =
+    comparison.defaults && !isBrief ? [tableOrRecords(countsTable(comparison.defaults), paint, width)] : [];
   if (remedies !== undefined)
-    return joinSections([...head, ...remedySections(comparison, remedies, paint, width, isBrief)]);
+    return joinSections([...head, ...counts, ...remedySections(comparison, remedies, paint, width, isBrief)]);
   // A default metric may hide what the changes are for, such as late jobs.
   const hasOtherHarm =
     comparison.hasDefaultMetrics &&
@@ -84,6 +87,7 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
     ...head,
     ranking ? changeSection(changeTable(ranking, comparison, isBrief), paint, width) : [],
     ...values.tables,
+    ...counts,
     painted(
       'dim',
       ...values.notes,

@@ -6,6 +6,7 @@ import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
 import { isYearly } from '../findings/availability-finding.ts';
 import { largestBacklog } from '../findings/backlog.ts';
 import { disturbanceLabel, wholePercent } from '../findings/cause-messages.ts';
+import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import type { HarmFinding } from '../findings/harm-findings.ts';
 import { valueWithNote } from '../findings/key-number.ts';
@@ -34,6 +35,12 @@ export function numbersSection(findings: RunFindings, result: Result, paint: Pai
   return fittedTable({ columns: [column, column], rows }, paint, width, (row, i) =>
     i === 1 && numbers[row].isBad ? 'red' : undefined,
   );
+}
+
+export function defaultsSection({ defaults }: Result, paint: Paint, width: number): Section {
+  const column = { title: '', kind: 'text' } as const;
+  const rows = (defaults?.deciding ?? []).map((deciding) => [DEFAULT_LABEL, decidingText(deciding)]);
+  return fittedTable({ columns: [column, column], rows }, paint, width, (_, i) => (i === 0 ? 'yellow' : undefined));
 }
 
 interface Course {

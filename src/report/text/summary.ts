@@ -10,6 +10,7 @@ import type {
 import { formatOutcome } from '../expectation-value.ts';
 import { availabilityOf, isYearly } from '../findings/availability-finding.ts';
 import { causeTables, leaderByRequests, unmeasuredSentence } from '../findings/cause-tables.ts';
+import { countsTable } from '../findings/default-messages.ts';
 import { findingsOf } from '../findings/findings.ts';
 import { answerNumber } from '../findings/harm-messages.ts';
 import { answerLine, answerWarnings } from '../findings/messages.ts';
@@ -39,7 +40,7 @@ import { servicesSection } from '../sections/services.ts';
 import { timesSection } from '../sections/times.ts';
 import { isWarningNote, PAGE, type ReportBlock, type ReportSection, TERMINAL } from '../table.ts';
 import { uncheckedProperties, undecidedHistories } from '../verdict.ts';
-import { loadSection, lossStrip, numbersSection } from './finding-sections.ts';
+import { defaultsSection, loadSection, lossStrip, numbersSection } from './finding-sections.ts';
 import {
   align,
   createPaint,
@@ -207,6 +208,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     [plain(scenario.name, width - 12) + mark],
     painted('bold', answerLine(findings, result)),
     summary.violations > 0 ? violationSection(result, paint, width, isBrief) : [],
+    defaultsSection(result, paint, width),
     ...(summary.estimate ? [numbers, ...causes] : [...causes, lossStrip(findings, result, paint, width), numbers]),
     loadSection(result, paint, width, isBrief),
     painted('yellow', ...answerWarnings(result, notes, isBrief), ...(isBrief && !rough ? probeCaveats(result) : [])),
@@ -223,6 +225,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
     return joinSections([
       ...head,
       byRequests ? wrap(plain(byRequests, Infinity), width) : [],
+      result.defaults ? tableOrRecords(countsTable(result.defaults), paint, width) : [],
       availabilityTable(result, paint, width),
       pageLines(availabilitySection, result, paint, width),
       losses.length > 0 ? [paint('bold', lossesSection.heading), ...losses] : [],

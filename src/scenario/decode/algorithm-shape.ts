@@ -88,6 +88,10 @@ function orNoneIfOff(parameter: Parameter): Shape<ParameterValue> {
   return isZero ? noneAs(formatParameterValue(parameter, parameter.default!), shape) : shape;
 }
 
+/** A value of a parameter as one line of YAML. */
+export const printParameter = (parameter: Parameter, value: ParameterValue): string =>
+  inBrackets(printWith(orNoneIfOff(parameter), value));
+
 /** A parameter as a key of a record: required unless it is optional or has a default. */
 const parameterField = (parameter: Parameter): Field<ParameterValue | undefined> => {
   const { title } = parameter;
@@ -106,7 +110,7 @@ const parameterField = (parameter: Parameter): Field<ParameterValue | undefined>
         {
           knownAs: parameter.knownAs,
           isTunable: parameter.tunable,
-          default: parameter.default === undefined ? undefined : inBrackets(printWith(shape, parameter.default)),
+          default: parameter.default === undefined ? undefined : printParameter(parameter, parameter.default),
         },
       );
     },

@@ -132,6 +132,7 @@ function processFactory(
       passesEndpoint: spec.endpoints === undefined,
       ignoresDeadline: spec.propagateDeadline === false,
       degraded,
+      countLimit: parts.recorder.countLimit,
     };
     const process = cluster.addProcess({
       name,

@@ -5,6 +5,7 @@ import type { Kind } from '../kind.ts';
 import { poolFormat } from './format/format.ts';
 import type { Pool } from './install-pool.ts';
 import { poolKind, poolsOf } from './kind.ts';
+import { poolDefaults } from './limiting-defaults.ts';
 import type { PoolSummary, RunPool } from './measure/pool-result.ts';
 import type { PoolSpec } from './pool.ts';
 import { poolRemedies } from './remedies.ts';
@@ -41,6 +42,7 @@ export const pool: Kind = {
   ...poolKind,
   format: poolFormat,
   remedies: poolRemedies,
+  limitingDefaults: poolDefaults,
   report: poolReport,
   hunt: { space: cacheSpace },
   checks: ({ built }) => ({ flows: () => poolsOf(built()?.services ?? new Map()).flatMap((pool) => pool.flows()) }),

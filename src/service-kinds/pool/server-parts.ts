@@ -86,3 +86,6 @@ export interface RequestObserver {
   /** On arrival. */
   refused(server: number, request: PoolRequest): void;
 }
+
+/** See `PolicyRecorder.countLimit`. Waits for a slot count only where a request can hold a slot without a core. */
+export const SERVER_COUNTERS = { overflows: 'queue overflows', slotWaits: 'waits for a slot' } as const;

@@ -36,7 +36,13 @@ import { RecentLatencies } from './recent-latencies.ts';
 import type { RecentUse } from './recent-use.ts';
 import type { ServerCalls } from './server-calls.ts';
 import { NO_JOB, type ServerJob } from './server-job.ts';
-import type { ServerOutcome, ServerParts, ServerPlan, ServerState } from './server-parts.ts';
+import {
+  SERVER_COUNTERS,
+  type ServerOutcome,
+  type ServerParts,
+  type ServerPlan,
+  type ServerState,
+} from './server-parts.ts';
 import { createAdmission, createQueue } from './server-policies.ts';
 import { READY_TIMER, ServerStartUp, START_UP } from './server-start-up.ts';
 import { type SharedProcessor, SLICE } from './shared-processor.ts';
@@ -315,6 +321,7 @@ export class PoolServer implements Process {
     this.present?.add(job);
     if (this.inProgress < spec.concurrency) this.serve(job, now);
     else if (!this.preempts(job, now)) {
+      if (this.waits || this.calls) this.parts.recorder.countLimit?.(SERVER_COUNTERS.slotWaits);
       this.timeouts?.start(job, now);
       this.enqueue(job, 'refused');
     }
@@ -337,7 +344,9 @@ export class PoolServer implements Process {
   private enqueue(job: ServerJob, ifFull: 'refused' | 'dropped'): void {
     const leaving = this.queue.push(job);
     if (leaving !== job) this.cancels?.add(job);
-    if (leaving !== NO_JOB) this.turnAway(leaving, leaving === job ? ifFull : 'dropped');
+    if (leaving === NO_JOB) return;
+    this.parts.recorder.countLimit?.(SERVER_COUNTERS.overflows);
+    this.turnAway(leaving, leaving === job ? ifFull : 'dropped');
   }
 
   /** It has left the queue and is not served. */

@@ -4,6 +4,7 @@ import type { Kind } from '../kind.ts';
 import { storeFormat } from './format/format.ts';
 import { storeSpace } from './hunt/store-space.ts';
 import { storeKind } from './kind.ts';
+import { replicaQueueLimit } from './limiting-defaults.ts';
 import { storeRemedies } from './remedies.ts';
 import { failOver, reReplicate } from './repair-actions.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
@@ -34,6 +35,7 @@ export const store: Kind = {
   ...storeKind,
   format: storeFormat,
   remedies: storeRemedies,
+  limitingDefaults: [replicaQueueLimit],
   hunt: { space: storeSpace },
   checks: storeChecks,
   repairActions: [failOver, reReplicate],

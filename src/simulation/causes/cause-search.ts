@@ -17,6 +17,7 @@ import { untouchedInAll } from '../untouched-faults.ts';
 import { CauseAssembly } from './assemble-causes.ts';
 import { earlyEndOf } from './early-end.ts';
 import { CauseEvidence, type Removed, URGENCY, type WantedExperiment } from './evidence.ts';
+import { experimentBudget, HEADROOM, WORK } from './experiment-budget.ts';
 import {
   attributedLosses,
   type ExaminedRun,
@@ -26,7 +27,7 @@ import {
   untimedLossesOf,
 } from './loss-record.ts';
 import { type LossSource, lossSourcesOf } from './loss-sources.ts';
-import type { ExperimentOutcome, ExperimentTask } from './run-experiment.ts';
+import type { ExperimentOutcome, ExperimentSearch, ExperimentTask } from './run-experiment.ts';
 import { idleAutoscalersOf, SettingTrials, type SuspectFinder } from './setting-causes.ts';
 import { TIPPING_SEEDS } from './tipping-point.ts';
 
@@ -34,16 +35,12 @@ export interface Experiment extends ExperimentTask {
   readonly removed: Removed;
 }
 
-/** Work is counted in events, so that no machine affects a result. Building a simulation counts as `simulation` of them. */
-const WORK = { simulation: 10_000, leastBudget: 5_000_000 };
-/** A run without a fault can have more events, since more requests get through. */
-const HEADROOM = 1.25;
 /** However long a run is, the budget allows an experiment for this many sources, and for each suspected setting. */
 const SOURCES_IN_BUDGET = 5;
 /** A violation is no chance, unlike one lost request. With this unit, a single one is three standard deviations. */
 const UNIT_OF_VIOLATIONS = 0.1;
 
-export class CauseSearch {
+export class CauseSearch implements ExperimentSearch<Experiment> {
   readonly sources: readonly LossSource[];
   private readonly scenario: Scenario;
   private readonly measure: LossMeasure;
@@ -58,6 +55,7 @@ export class CauseSearch {
   private readonly meanWork: number;
   private runs = 0;
   private work = 0;
+  private charged = 0;
   /** An experiment was stopped at its share of the budget. */
   private hasStopped = false;
 
@@ -108,12 +106,18 @@ export class CauseSearch {
   }
 
   private get budget(): number {
-    const assured = Math.min(SOURCES_IN_BUDGET, this.sources.length) + (this.trials?.suspects.length ?? 0);
-    const runs = Math.max(this.workOfSeed.size, HEADROOM * assured);
-    return Math.round(this.effort * Math.max(WORK.leastBudget, runs * this.meanWork));
+    const { effort, meanWork } = this;
+    const ofSettings = Math.max(this.trials?.suspects.length ?? 0, this.charged / (HEADROOM * meanWork));
+    const assured = Math.min(SOURCES_IN_BUDGET, this.sources.length) + ofSettings;
+    return experimentBudget({ effort, runs: this.workOfSeed.size, meanWork, assured });
   }
 
-  /** Every experiment of a round must be recorded before the next round is taken. */
+  /** Takes the work of the experiments on defaults out of the budget, before the first round. They displace settings, and never sources. */
+  charge(work: number): void {
+    this.charged = work;
+    this.work += work;
+  }
+
   *rounds(): Generator<readonly Experiment[], void, void> {
     for (let round = this.nextRound(); round.length > 0; round = this.nextRound()) yield round;
   }

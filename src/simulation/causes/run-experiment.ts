@@ -2,7 +2,9 @@
 
 import type { Kernel } from '../../engine/kernel/kernel.ts';
 import { availabilityOfMeasure, type LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
+import type { RunAnswer } from '../../engine/measure/defaults-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { answerOfRun } from '../defaults/evidence.ts';
 import { type RunOptions, runScenario } from '../run-scenario.ts';
 import { completedRun, type EarlyEnd, watchQuiet } from './early-end.ts';
 import { examinedPartOf, type LossRecord, lossRecordOf } from './loss-record.ts';
@@ -20,6 +22,14 @@ export interface ExperimentOutcome {
   readonly events: number;
   /** Absent if the run was stopped. */
   readonly record?: LossRecord;
+  /** Absent if the run was stopped or has ended early. */
+  readonly answer?: RunAnswer;
+}
+
+/** Every experiment of a round must be recorded before the next round is taken. */
+export interface ExperimentSearch<Task extends ExperimentTask> {
+  rounds(): Generator<readonly Task[], void, void>;
+  record(experiment: Task, outcome: ExperimentOutcome): void;
 }
 
 export function runExperiment(
@@ -41,10 +51,8 @@ export function runExperiment(
   });
   if (result === undefined) return { events: events() };
   const stop = kernel?.now ?? Infinity;
-  const examined =
-    earlyEnd && stop < scenario.duration
-      ? completedRun(result, stop, earlyEnd)
-      : examinedPartOf(result, measure, scenario.expect);
+  const isEarly = earlyEnd !== undefined && stop < scenario.duration;
+  const examined = isEarly ? completedRun(result, stop, earlyEnd) : examinedPartOf(result, measure, scenario.expect);
   const record = lossRecordOf(examined, measure);
-  return { events: result.events, ...(record && { record }) };
+  return { events: result.events, ...(record && { record }), ...(!isEarly && { answer: answerOfRun(result) }) };
 }

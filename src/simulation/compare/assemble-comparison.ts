@@ -12,6 +12,7 @@ import { DEFINITE_FAILURES, FAILED_REQUESTS } from '../../engine/measure/metrics
 import type { CompareAxis, CompareChange } from '../../scenario/compare-spec.ts';
 import type { Expectation, Scenario } from '../../scenario/scenario.ts';
 import { assumptionsOf } from '../assumptions.ts';
+import type { DefaultsEvidence } from '../defaults/evidence.ts';
 import { lostDataAmong } from '../harms-in-order.ts';
 import type { WarnedRun } from '../run-warnings.ts';
 import { isOneOff } from '../shortcuts/fault-schedule/interval-context.ts';
@@ -54,6 +55,8 @@ export interface ComparedRun extends CombinableRun, Omit<WarnedRun, 'rareEvents'
   /** Absent in a comparison by incidents. */
   readonly profile?: RunProfile;
   readonly events?: number;
+  /** Absent in a comparison by incidents. */
+  readonly defaults?: DefaultsEvidence;
 }
 
 export interface ComparisonContext

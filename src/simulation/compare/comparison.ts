@@ -7,7 +7,7 @@ import type { Attribution } from '../../engine/measure/causes/attribution.ts';
 import type { LossMeasure, MeasuredCauses } from '../../engine/measure/causes/measured-causes.ts';
 import type { ChosenMethod } from '../../engine/measure/estimate-result.ts';
 import type { MetricMeaning } from '../../engine/measure/metric-meaning.ts';
-import type { AvailabilityEstimate, CombinedValue, ScenarioText } from '../../engine/measure/result.ts';
+import type { AvailabilityEstimate, CombinedValue, ScenarioText, TestedDefaults } from '../../engine/measure/result.ts';
 import type { AxisRole, CompareSpec } from '../../scenario/compare-spec.ts';
 import type { ComparisonGoal, GoalVerdict } from './goal/goal.ts';
 import type { Pooling } from './pooling/seed-values.ts';
@@ -72,6 +72,8 @@ export interface Comparison extends Pick<CompareSpec, 'picture' | 'references' |
   readonly changes?: ChangeRanking;
   /** Present if the changes were not named, but derived from the causes of the scenario's losses. `changes` then has the same verdicts. */
   readonly remedies?: RemedySearch;
+  /** As in a result. */
+  readonly defaults?: TestedDefaults;
   /** Those of `scenario.warnings` that are about input that the runs show to have no effect. Absent if there are none. */
   readonly unusedInput?: readonly string[];
 }

@@ -4,6 +4,7 @@ import { unfinishedChanges } from '../../engine/measure/changes/unfinished-chang
 import { runLosses } from '../../engine/measure/intervals/run-losses.ts';
 import { summarize } from '../../engine/measure/summarize.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { defaultsEvidenceOf } from '../defaults/evidence.ts';
 import { type RunOptions, runScenario } from '../run-scenario.ts';
 import { intervalContext } from '../shortcuts/fault-schedule/interval-context.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
@@ -48,6 +49,7 @@ export function measureRun(
     metrics: runMetrics(result, summary),
     parts: partsOfRun(result, summary),
     events: result.events,
+    defaults: defaultsEvidenceOf(result),
     ...(failure?.isLasting && failure.measure === headline && !failure.hasActiveFault && { isUnrecovered: true }),
     ...(censored.length > 0 && { censored }),
     ...(diagnoses && {

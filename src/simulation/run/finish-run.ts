@@ -1,8 +1,12 @@
 /** Turns a run that has reached the end of its measured period into its result. */
 
 import { toSeconds } from '../../core/time.ts';
+import { type LimitCounts, limitCountersOf } from '../../engine/measure/limit-counts.ts';
 import type { RunFacts } from '../../engine/measure/observe-run.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import type { RunResult } from '../../engine/measure/result.ts';
+import type { Simulation } from '../build-simulation.ts';
+import { SPARED_MESSAGES } from '../defaults/attack-defaults.ts';
 import { finishRequests } from '../finish-requests.ts';
 import { neverAnsweredIn } from '../never-answered.ts';
 import { withServiceSeries } from '../observe-servers.ts';
@@ -23,6 +27,7 @@ export function finishRun(run: RunParts, progress: ProgressReporter): RunResult 
   const untouched = untouchedFaults(simulation);
   const blind = [...simulation.services.values()].flatMap(({ blindSafeguards = [] }) => [...blindSafeguards]);
   blind.push(...(simulation.gated?.blindSafeguards() ?? []));
+  const limitCounts = limitCountsOf(simulation);
   return {
     ...measured,
     ...(measured.overview && { overview: withServiceSeries(measured.overview, scenario, measured) }),
@@ -30,6 +35,20 @@ export function finishRun(run: RunParts, progress: ProgressReporter): RunResult 
     ...(untouched.length > 0 && { untouchedFaults: untouched }),
     ...neverAnsweredIn(simulation, measured),
     ...(blind.length > 0 && { blindSafeguards: blind }),
+    ...(Object.keys(limitCounts).length > 0 && { limitCounts }),
+  };
+}
+
+function limitCountsOf({ scenario, kernel, faults }: Simulation): LimitCounts {
+  const spared = new Map<string, number>();
+  for (const [name, kind] of new Map(scenario.faults.map((spec) => [spec.partOf ?? spec.name, spec.kind]))) {
+    const count = faults.reachOf(name).spared;
+    if (count > 0) spared.set(kind, (spared.get(kind) ?? 0) + count);
+  }
+  return {
+    ...limitCountersOf(kernel).results(),
+    ...policyMetersOf(kernel).limitCounts(),
+    ...(spared.size > 0 && { [SPARED_MESSAGES]: Object.fromEntries(spared) }),
   };
 }
 

@@ -36,6 +36,7 @@ export class MessageAttacks {
       if (!isWantedKind(attack.kind, original.kind, touch)) continue;
       const link = `${from} ${to}`;
       const before = seen.get(link) ?? 0;
+      if (before >= attack.count && touch !== undefined) touch.spared++;
       const message = before < attack.count ? attack.derive(original) : undefined;
       if (message === undefined) continue;
       seen.set(link, before + 1);

@@ -62,7 +62,13 @@ export interface CallsPlan<Job> {
   readonly ignoresDeadline?: boolean;
   /** Told of each request that is answered in time although an optional call has failed. */
   degraded?(): void;
+  /** See `PolicyRecorder`. */
+  readonly countLimit?: ((counter: string) => void) | undefined;
 }
+
+export const CALL_TIMEOUTS = 'timeouts of calls';
+/** A timer runs on the clock of its machine, so it may fire a little early in simulated time. */
+const NEARLY_ALL = 0.999;
 
 /** `failure`: undefined unless a required call has failed. */
 export type CallsEnd<Job> = (job: Job, failure: CallsFailure | undefined) => void;
@@ -284,6 +290,7 @@ export class DownstreamCalls<Job> {
     this.newest = open;
     open.handle = egresses[index].call(request, (ok, failure) => {
       this.unlink(open);
+      if (!ok && simulatedClock.now - open.since >= NEARLY_ALL * request.timeout) this.plan.countLimit?.(CALL_TIMEOUTS);
       if (!ok) this.failed(open, failure ?? this.unanswered(open, simulatedClock.now - open.since >= request.timeout));
       if (!ok && fallback !== undefined && progress.failure === undefined) this.make(progress, fallback);
       progress.open--;

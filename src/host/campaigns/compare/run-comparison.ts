@@ -38,6 +38,8 @@ export interface JournaledRun extends CompareAnswer {
 export interface RanComparison {
   /** undefined when not a single run was finished. */
   readonly comparison: Comparison | undefined;
+  /** Those of the comparison, if it was made from runs. */
+  readonly runs?: ComparedAll['runs'];
   /** Finished, and needed for the last look. */
   readonly finished: number;
   readonly needed: number;
@@ -105,7 +107,7 @@ export async function runComparison(options: RunComparisonOptions): Promise<RanC
     if (finished === 0) return { comparison: undefined, finished, needed, ...(!interrupted && { failures }) };
     const comparison = comparisonOf(runs, interrupted);
     const more = interrupted ? undefined : until ? nextOfUntil(comparison, until, seeds) : nextStage(comparison, runs);
-    if (more === undefined) return { comparison, finished, needed };
+    if (more === undefined) return { comparison, runs, finished, needed };
     seeds = more;
   }
 }

@@ -67,6 +67,8 @@ export async function followOnWorkers<Value>(
   finish?: (value: Value, simulate: SimulatePicture) => Promise<void>,
 ): Promise<Omit<EstimatedAll, 'estimations'> & { readonly value: Value | undefined }> {
   const { jobs, plugins, signal, version, engine, onProgress } = options;
+  let step = plan.next([]);
+  if (step.done && finish === undefined) return { value: step.value, finished: 0, resumed: 0 };
   const key = simulatorKey(options);
   const journal =
     options.journal &&
@@ -105,7 +107,6 @@ export async function followOnWorkers<Value>(
     signal.addEventListener('abort', () => resolve(undefined), { once: true });
   });
   try {
-    let step = plan.next([]);
     while (!step.done) {
       const round = Promise.all(step.value.map(outcomeOf));
       onProgress?.(finished, outcomes.size);

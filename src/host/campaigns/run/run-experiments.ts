@@ -1,7 +1,7 @@
-/** Makes the experiments of a search for causes on worker threads. It starts none if the search needs no experiment. */
+/** Makes the experiments of a search for causes, or those on defaults, on worker threads. It starts none if the search needs no experiment. */
 
 import { join } from 'node:path';
-import type { CauseSearch, Experiment } from '../../../simulation/causes/cause-search.ts';
+import type { ExperimentSearch, ExperimentTask } from '../../../simulation/causes/run-experiment.ts';
 import { openFinishedRuns, type Simulator, scenarioKeys, simulatorKey } from '../journal/finished-runs.ts';
 import { openWorkerPool } from '../threads/worker-pool.ts';
 import { simulateModule } from './simulate-all.ts';
@@ -17,7 +17,10 @@ export interface ExperimentOptions extends Simulator {
   readonly onProgress?: (finished: number, planned: number) => void;
 }
 
-export async function runExperiments(search: CauseSearch, options: ExperimentOptions): Promise<void> {
+export async function runExperiments<Task extends ExperimentTask>(
+  search: ExperimentSearch<Task>,
+  options: ExperimentOptions,
+): Promise<void> {
   const { jobs, plugins, signal, skip, version, engine, onProgress } = options;
   const rounds = search.rounds();
   let round = rounds.next();
@@ -39,11 +42,13 @@ export async function runExperiments(search: CauseSearch, options: ExperimentOpt
   });
   let finished = 0;
   let planned = 0;
-  const make = async (experiment: Experiment): Promise<void> => {
-    const { scenario, seed, measure, eventsMax } = experiment;
+  const make = async (experiment: Task): Promise<void> => {
+    const { scenario, seed, measure, eventsMax, earlyEnd } = experiment;
     const run = `${scenarioKeys([scenario], options)[0]} ${seed} ${measure} ${eventsMax}`;
     const name = `an experiment with seed ${seed}`;
-    const outcome = journal?.find(key, run) ?? (await pool.run({ experiment, skip }, name).answer);
+    const outcome =
+      journal?.find(key, run) ??
+      (await pool.run({ experiment: { scenario, seed, measure, eventsMax, earlyEnd }, skip }, name).answer);
     if (signal.aborted) return;
     journal?.append(key, { ...outcome, run });
     search.record(experiment, outcome);

@@ -113,11 +113,19 @@ const PEAK_LOAD: Check = (value, path) => {
   })(value, path);
 };
 
+const ANSWER = record({ requests: optional(number), lost: number, meanLatency: optional(number) });
+const ACTIVE_DEFAULT = { name: text, values: byName(text), counter: text, count: number };
+const DEFAULTS = record({
+  deciding: list(record({ ...ACTIVE_DEFAULT, alternative: text, withDefault: ANSWER, withAlternative: ANSWER })),
+  others: list(record({ ...ACTIVE_DEFAULT, effect: oneOf('none', 'smaller', 'untested') })),
+});
+
 const RESULT = record({
   schema: oneOf(1),
   scenario: record({ ...SCENARIO, durationSeconds: number, runs: number }),
   interrupted: flag,
   warnings: optional(list(text)),
+  defaults: optional(DEFAULTS),
   runs: list(
     record({ seed: number, fingerprint: text, virtualSeconds: number, events: number, incidents: list(object) }),
   ),
@@ -179,6 +187,7 @@ const DESIGN = record({
   scenario: record({ ...SCENARIO, description: text, warnings: optional(list(text)) }),
   text,
   interrupted: flag,
+  defaults: optional(DEFAULTS),
   seeds: list(number, 'some'),
   axes: list(
     record({ path: text, label: text, values: list(record({ text, value: text, number: orNull(number) }), 'some') }),

@@ -19,11 +19,12 @@ import type { CompareCaller } from './compare-output.ts';
 import { conclude, writeFiles } from './conclude-comparison.ts';
 import { estimateVariants } from './estimate-variants.ts';
 import { findRemedies } from './find-remedies.ts';
-import { loadCode, planComparison } from './plan-comparison.ts';
+import { loadCode, planComparison, subjectsOfPlan } from './plan-comparison.ts';
 import { rankOverScenarios } from './rank-over-scenarios.ts';
 import { runTipping } from './run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from './run-variants.ts';
 import { searchRange } from './search-range.ts';
+import { withDefaultsOfRuns } from './test-defaults.ts';
 
 /** Throws a UsageError for bad input. */
 export async function compareFiles(args: CompareArguments, caller: CompareCaller): Promise<ExitCode> {
@@ -55,7 +56,8 @@ async function compareHere(call: CompareCall, connection: QueueConnection | unde
   const { plan } = call;
   if (plan.context.method !== undefined) announceMethod(call.label, plan.scenarios, plan.context.method);
   if (plan.context.axes.some(({ isSearched }) => isSearched)) return reportSearch(call, await searchRange(call));
-  if (plan.context.method?.name !== 'incidents') return report(call, await runVariants(call, connection));
+  if (plan.context.method?.name !== 'incidents')
+    return report(call, await withTestedDefaults(call, await runVariants(call, connection)));
   const estimated = await estimateVariants(call);
   if (estimated === undefined) return EXIT.interrupted;
   if ('variants' in estimated) {
@@ -70,6 +72,14 @@ async function compareHere(call: CompareCall, connection: QueueConnection | unde
     { ...call, plan: { ...plan, scenarios, context: { ...plan.context, method: estimated } } },
     connection,
   );
+}
+
+async function withTestedDefaults(call: CompareCall, ran: RanVariants): Promise<RanVariants> {
+  const { comparison, runs = [] } = ran;
+  return {
+    ...ran,
+    comparison: comparison && (await withDefaultsOfRuns(call, comparison, subjectsOfPlan(call.plan), runs)),
+  };
 }
 
 async function reportSearch(call: CompareCall, comparison: Comparison | undefined): Promise<ExitCode> {

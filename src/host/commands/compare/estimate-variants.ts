@@ -1,4 +1,5 @@
 /** Compares the variants of a long scenario by their incidents. */
+
 import type { ChosenMethod } from '../../../engine/measure/result.ts';
 import { assembleComparison } from '../../../simulation/compare/assemble-comparison.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
@@ -17,7 +18,9 @@ import { summarizeEstimate } from '../../../simulation/shortcuts/incidents/summa
 import { currentBuild } from '../parts/command-line.ts';
 import { estimateWithProgress } from '../parts/method-option.ts';
 import { earlyComparison } from './early-comparisons.ts';
+import { subjectsOfPlan } from './plan-comparison.ts';
 import type { CompareCall } from './run-variants.ts';
+import { withDefaultsOfEstimates } from './test-defaults.ts';
 
 /**
  * Returns the sequential method instead, if the samples show that an estimate would be wrong. After an interruption, it returns the rough
@@ -44,7 +47,8 @@ export async function estimateVariants(call: CompareCall): Promise<Comparison | 
     ...(args.report && { journal: { folder, resume: args.resume } }),
   });
   if (estimations === undefined) return rough();
-  return isObstacle(estimations) ? { name: 'sequential', ...estimations } : comparisonOf(call, estimations, false);
+  if (isObstacle(estimations)) return { name: 'sequential', ...estimations };
+  return withDefaultsOfEstimates(call, comparisonOf(call, estimations, false), subjectsOfPlan(plan), estimations);
 }
 
 function hasPilotSamples(estimation: Estimation): boolean {

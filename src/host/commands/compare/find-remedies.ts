@@ -23,9 +23,10 @@ import type { EarlyAnswer } from '../parts/early-reports.ts';
 import { announceMethod, forecastSamples, refuseIfAsked } from '../parts/method-option.ts';
 import { tuneForRuns } from '../parts/tune-for-runs.ts';
 import { earlyComparison } from './early-comparisons.ts';
-import type { RemedyPlan } from './plan-comparison.ts';
+import { type RemedyPlan, subjectOfVariant, subjectsOfPlan } from './plan-comparison.ts';
 import type { CompareCall } from './run-variants.ts';
 import { workerOptions } from './run-variants.ts';
+import { withDefaultsOfEstimates, withDefaultsOfRuns } from './test-defaults.ts';
 
 type Assemble = (outcome: RemedyOutcome | undefined) => Comparison | undefined;
 
@@ -59,7 +60,10 @@ export async function findRemedies(call: CompareCall, remedies: RemedyPlan): Pro
         if (method !== undefined) early.offer(() => earlyComparison(call, assembled(search.outcomeSoFar())));
       },
     });
-    return assembled(search.outcome());
+    const outcome = search.outcome();
+    const comparison = assembled(outcome);
+    const runs = outcome?.baseline.runs.map((run) => ({ ...run, variant: 0 })) ?? [];
+    return comparison && (await withDefaultsOfRuns(call, comparison, [subjectOfVariant(plan, scenario, [])], runs));
   } finally {
     progress.end();
   }
@@ -106,7 +110,10 @@ async function searchByIncidents(
   };
   const rounds = search.plan({ ...USUAL_GOAL, precision, onRound }, onTrial);
   const { value: obstacle } = await followOnWorkers(rounds, workerOptions(call, 'remedies'));
-  return obstacle ?? assembled(search.outcome()) ?? roughComparison();
+  if (obstacle !== undefined) return obstacle;
+  const comparison = assembled(search.outcome());
+  if (comparison === undefined || unchecked === undefined) return comparison ?? roughComparison();
+  return withDefaultsOfEstimates(call, comparison, subjectsOfPlan(plan), [unchecked]);
 }
 
 function remedyAnswer(

@@ -49,6 +49,8 @@ export interface ComparisonPlan extends Pick<VariantDesign, 'overrides' | 'handI
   readonly scenarios: readonly Scenario[];
   /** The scenario with a value of each axis, for a search. Its `scenarios` are only the ends of its range. Throws a UsageError. */
   readonly load: (values: readonly string[]) => Scenario;
+  /** How the file was read. A variant adds its `overrides`. */
+  readonly file: Pick<RemedySubject, 'source' | 'options'>;
   readonly context: Omit<ComparisonContext, 'interrupted'>;
   /** The last two axes are its load and its trigger. */
   readonly tipping: TippingSpec | undefined;
@@ -215,6 +217,7 @@ export async function planComparison(
       if (loaded.problems.length > 0) throw invalidVariants(loaded);
       return loaded.scenarios[0];
     },
+    file: { source: read.source, options },
     overrides,
     handIns: handInsOfPlan,
     context,
@@ -230,6 +233,20 @@ export async function planComparison(
         : { subject: { source: read.source, options, scenario: variants.scenarios[0] }, budget },
   };
 }
+
+/** What experiments on a variant change. They are as costly as the variant itself, which has been accepted. */
+export const subjectOfVariant = (
+  { file: { source, options } }: ComparisonPlan,
+  scenario: Scenario,
+  overrides: readonly Override[],
+): RemedySubject => ({
+  source,
+  options: { overrides: [...(options.overrides ?? []), ...overrides], force: true },
+  scenario,
+});
+
+export const subjectsOfPlan = (plan: ComparisonPlan): RemedySubject[] =>
+  plan.scenarios.map((scenario, variant) => subjectOfVariant(plan, scenario, plan.overrides[variant]));
 
 function refuseBesideSearch(options: Readonly<Record<string, unknown>>): void {
   const given = Object.keys(options).find((name) => options[name] !== undefined);

@@ -25,7 +25,9 @@ import { refuseIfAsked } from '../parts/method-option.ts';
 import { PORTIONS } from '../parts/progress.ts';
 import { tuneForRuns } from '../parts/tune-for-runs.ts';
 import { earlyComparison } from './early-comparisons.ts';
+import { subjectOfVariant } from './plan-comparison.ts';
 import { type CompareCall, workerOptions } from './run-variants.ts';
+import { withDefaultsOfRuns } from './test-defaults.ts';
 
 /** A value without an estimate is usually overloaded, which two long runs show. It gets more if they do not decide. */
 const SEEDS_WITHOUT_ESTIMATE = 2;
@@ -51,10 +53,28 @@ export async function searchRange(call: CompareCall): Promise<Comparison | undef
       comparison = () => search.comparison(true);
       if (plan.context.method !== undefined) early.offer(() => earlyComparison(call, comparison()));
     }
-    return search.comparison(false);
+    const finished = search.comparison(false);
+    return finished && (await withDefaultsAtBoundary(call, finished, search));
   } finally {
     progress.end();
   }
+}
+
+function withDefaultsAtBoundary(call: CompareCall, comparison: Comparison, search: RangeSearch): Promise<Comparison> {
+  const variants = search.decidingRuns();
+  const subjects = variants.map(({ scenario, values }) =>
+    subjectOfVariant(
+      call.plan,
+      scenario,
+      values.map((value, axis) => [comparison.axes[axis].path, value]),
+    ),
+  );
+  return withDefaultsOfRuns(
+    call,
+    comparison,
+    subjects,
+    variants.flatMap(({ runs }) => runs),
+  );
 }
 
 function openJournal({ args: { report, resume }, folder }: CompareCall): FinishedRuns<JournaledRun> {

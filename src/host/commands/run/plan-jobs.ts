@@ -6,6 +6,7 @@ import type { ScenarioSource } from '../../../scenario/files/scenario-source.ts'
 import { learningWarnings } from '../../../scenario/memory/learning-warnings.ts';
 import type { Override } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
 import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import { loadScenario } from '../../files/load-scenario.ts';
@@ -125,3 +126,10 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
     ];
   });
 }
+
+/** What experiments change. They are as costly as the job itself, which has been accepted. */
+export const subjectOfJob = ({ source, overrides, scenario }: Job): RemedySubject => ({
+  source,
+  options: { overrides, force: true },
+  scenario,
+});

@@ -21,20 +21,24 @@ import type { PoolDraft } from './pool-shape.ts';
 import { type ScalingDraft, scalingShape } from './scaling-shape.ts';
 
 const standard = decodeDefault(scalingShape, '{}');
-const standardProvisioning = decodeDefault(randomDuration, DEFAULTS.provisioning.text);
+export const standardProvisioning = decodeDefault(randomDuration, DEFAULTS.provisioning.text);
 
 /** The one node pool of a service that names none. */
-export const standardNodePool = (nodes: readonly NodeId[], pricePerHour: number): NodePoolSpec => ({
+export const standardNodePool = (
+  nodes: readonly NodeId[],
+  pricePerHour: number,
+  provisioning = standardProvisioning().value,
+): NodePoolSpec => ({
   name: 'default',
   nodes,
   pricePerHour,
-  provisioning: standardProvisioning().value,
+  provisioning,
 });
 
 const compileNodePools = (
   { value: written, node }: NonNullable<ScalingDraft['pools']>,
   nodes: readonly NodeId[],
-  price: number,
+  { price, provisioning }: { readonly price: number } & Pick<ScalingDraft, 'provisioning'>,
   places: TopologyIndex,
   reporter: Reporter,
 ): NodePoolSpec[] => {
@@ -55,7 +59,12 @@ const compileNodePools = (
       reporter.report(at, messages.twoRoles(places.nodes[taken].name, owners.get(taken) ?? '', name));
     }
     for (const id of ids) owners.set(id, name);
-    return { name, nodes: ids, pricePerHour: value.price ?? price, provisioning: value.provisioning };
+    return {
+      name,
+      nodes: ids,
+      pricePerHour: value.price ?? price,
+      provisioning: value.provisioning ?? provisioning ?? standardProvisioning().value,
+    };
   });
   const left = nodes.filter((id) => !owners.has(id)).map((id) => places.nodes[id].name);
   if (left.length > 0) reporter.report(node.key ?? node, poolMessages.inNoNodePool(left));
@@ -83,7 +92,7 @@ export const compileScaling = (
     return undefined;
   }
   const bounds: Located<ScalingDraft> = scaling ?? { value: standard().value, node: key };
-  const { min, max, every, metrics, request, pools } = bounds.value;
+  const { min, max, every, metrics, request, provisioning, pools } = bounds.value;
   const highest = max?.value ?? nodes.length;
   if (nodes.length > 0) checkBounds(bounds.value, highest, nodes.length, reporter);
   return {
@@ -95,7 +104,9 @@ export const compileScaling = (
     metrics,
     request: request ?? mostCores(nodes, places),
     nodePools:
-      pools === undefined ? [standardNodePool(nodes, price)] : compileNodePools(pools, nodes, price, places, reporter),
+      pools === undefined
+        ? [standardNodePool(nodes, price, provisioning)]
+        : compileNodePools(pools, nodes, { price, provisioning }, places, reporter),
   };
 };
 
@@ -106,6 +117,6 @@ export function lateScaling({ name, scaling }: PoolSpec, { duration }: Scenario)
   if (autoscalingAlgorithms.get(scaling!.algorithm)?.decides !== undefined) return [];
   if (duration >= 2 * createDistribution(provisioning).mean) return [];
   const why = `a new machine takes ${DEFAULTS.provisioning.text} by default, before its server starts, and the run is short`;
-  const expected = `a longer duration, or your own time in scaling: pools: [{name: vms, nodes: nodes of ${name}, provisioning: 10s}]`;
+  const expected = 'a longer duration, or your own time, as in scaling: {provisioning: 10s}';
   return [{ path: ['services', name, 'autoscaler'], why: [why, expected], isWeak: true }];
 }

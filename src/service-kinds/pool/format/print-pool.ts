@@ -20,7 +20,7 @@ import type { ReleaseSpec } from '../releases/release.ts';
 import { isGuided } from '../releases/release.ts';
 import { defaultConcurrency } from '../server-policies.ts';
 import { preStopFor, ROLLING, revertAfterFor, usualTimes } from './compile-release.ts';
-import { standardNodePool } from './compile-scaling.ts';
+import { standardNodePool, standardProvisioning } from './compile-scaling.ts';
 import { printConsumes } from './consumes.ts';
 import { withoutEdge } from './edge.ts';
 import { printEndpoints } from './endpoints.ts';
@@ -57,6 +57,7 @@ const nodePoolRows = (
       ...pool,
       nodes: new Resolved(nodeList(pool.nodes, servers)),
       price: unlessSame(pool.pricePerHour, pricePerHour),
+      provisioning: same(pool.provisioning, standardProvisioning().value) ? undefined : pool.provisioning,
     }),
   );
 

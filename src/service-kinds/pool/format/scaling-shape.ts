@@ -3,7 +3,7 @@
 import { listOf } from '../../../scenario/decode/collections.ts';
 import { positive, quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
-import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { inherited, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { text } from '../../../scenario/decode/scalars.ts';
 import { knownAs, tunable } from '../../../scenario/decode/setting.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
@@ -36,11 +36,7 @@ export const nodePoolShape = record('a node pool such as {name: on-demand, nodes
     quantity('number', { min: 0, max: 1e9 }),
     'the price of one of these machines, in US dollars an hour (default: the price of the service)',
   ),
-  provisioning: withDefault(
-    randomDuration,
-    DEFAULTS.provisioning,
-    'the provisioning time, from the scaling decision to the start of the server',
-  ),
+  provisioning: optional(randomDuration, 'the provisioning time of these machines (default: that of `scaling`)'),
 });
 
 export const scalingShape = record('scaling such as {min: 2, max: 20}', {
@@ -70,6 +66,14 @@ export const scalingShape = record('scaling such as {min: 2, max: 20}', {
   request: optional(
     quantity('number', { above: 0, max: 1024 }),
     "the cores that a server reserves at first, as with a CPU request in Kubernetes. The autoscaler sees CPU use as a share of this (default: the number of cores of the service's largest node)",
+  ),
+  provisioning: knownAs(
+    'bootTime startupTime provisioningTime',
+    inherited(
+      randomDuration,
+      DEFAULTS.provisioning,
+      'the provisioning time of a new machine, from the scaling decision to the start of its server',
+    ),
   ),
   pools: optional(
     located(

@@ -38,6 +38,9 @@ const LATE_STAGES = { from: 40, share: 0.6 };
 /** A search tests many values near the limit, and five seeds of one of them can agree by chance. */
 const SEEDS_AT_BOUNDARY = 20;
 
+const inGridOrder = (a: RangeTrial, b: RangeTrial): number =>
+  a.at.map((value, i) => value - b.at[i]).find(Boolean) ?? 0;
+
 export class RangeSearch {
   private readonly context: SearchContext;
   private readonly load: (values: readonly string[]) => Scenario;
@@ -73,8 +76,6 @@ export class RangeSearch {
   /** Compares the trials that were measured. Undefined without any. */
   comparison(interrupted: boolean): Comparison | undefined {
     const { context, axis } = this;
-    const inGridOrder = (a: RangeTrial, b: RangeTrial): number =>
-      a.at.map((value, i) => value - b.at[i]).find(Boolean) ?? 0;
     const trials = this.trials()
       .flatMap(({ measured, ...trial }) => (measured ? { ...trial, ...measured } : []))
       .sort(inGridOrder);
@@ -96,6 +97,18 @@ export class RangeSearch {
       interrupted,
     });
     return withRunNotes(withoutSeedsNeeded(comparison), runs, new Map(), scenarios);
+  }
+
+  /** By variant of a finished search. Only the values beside a boundary decide its answer, so the others have no runs here. */
+  decidingRuns(): { readonly scenario: Scenario; readonly values: string[]; readonly runs: ComparedRun[] }[] {
+    const deciding = this.besideBoundaries();
+    return this.trials()
+      .sort(inGridOrder)
+      .map((trial, variant) => ({
+        scenario: trial.scenario,
+        values: this.valuesAt(trial.at),
+        runs: deciding.includes(trial) ? (trial.measured?.runs ?? []).map((run) => ({ ...run, variant })) : [],
+      }));
   }
 
   private trials(): RangeTrial[] {

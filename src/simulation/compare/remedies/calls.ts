@@ -60,7 +60,10 @@ function deadlineOf(service: string, { clients, services }: Scenario): Micros {
 }
 
 /** Without those of probes. */
-export function callsTo(service: string, { scenario, written }: RemedyContext): WrittenCall[] {
+export function callsTo(
+  service: string,
+  { scenario, written }: Pick<RemedyContext, 'scenario' | 'written'>,
+): WrittenCall[] {
   const clients = scenario.clients.filter(({ kind, target }) => kind !== 'probe' && target === service);
   return [
     ...clients.map((policy) => ({ path: `clients.${policy.name}`, policy, caller: undefined, deadline: Infinity })),

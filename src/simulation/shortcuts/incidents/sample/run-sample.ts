@@ -9,6 +9,7 @@ import type { SampledOutages, SlowRequests } from '../../../../engine/measure/fa
 import type { Failover, RunResult, Violation } from '../../../../engine/measure/result.ts';
 import { whyEveryRequest, whyNoFastForward } from '../../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
+import { type DefaultsEvidence, defaultsEvidenceOf } from '../../../defaults/evidence.ts';
 import { runScenario } from '../../../run-scenario.ts';
 import { type FaultEvidence, faultNames } from '../../../untouched-faults.ts';
 import type { OutageHints } from '../../fast-forward/partial-outages.ts';
@@ -68,6 +69,8 @@ export type MeasuredPhase = Pick<SampleTask, 'start' | 'end' | 'lasting'> & { re
 export interface SampleOutcome extends FaultEvidence {
   /** See `RunResult.blindSafeguards`. */
   readonly blindSafeguards?: readonly string[];
+  /** Of the whole run. Absent in a phase of a chain. */
+  readonly defaults?: DefaultsEvidence;
   /** The time that the amounts cover. */
   readonly window: TimeWindow;
   readonly amounts: Amounts;
@@ -250,6 +253,7 @@ function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false):
   const unfinished = unfinishedChanges(result.changes);
   const evidence = {
     faults: faultNames(scenario),
+    defaults: defaultsEvidenceOf(result),
     untouchedFaults: result.untouchedFaults,
     ...(result.blindSafeguards && { blindSafeguards: result.blindSafeguards }),
     nearLimit: nearLimit?.(),

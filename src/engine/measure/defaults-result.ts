@@ -1,0 +1,55 @@
+/** What the experiments on defaults have found, as results and comparisons store it. `simulation/defaults/` makes them. */
+
+/** What one run, or a few samples, would give as the answer. */
+export interface RunAnswer {
+  /** Absent for incidents, whose `lost` is the mean of one incident. */
+  readonly requests?: number;
+  readonly lost: number;
+  /** In seconds, of the successful requests. Absent without any, and for incidents. */
+  readonly meanLatency?: number;
+}
+
+/** A default that the file does not state, and that acted often. */
+export interface ActiveDefault {
+  /** A noun, such as `retry budget`. */
+  readonly name: string;
+  /** By path: the values that the file would have to state, as YAML. */
+  readonly values: Readonly<Record<string, string>>;
+  /** A plural noun, such as `refused retries`, and its count in a run or a sample, on average. */
+  readonly counter: string;
+  readonly count: number;
+  /** In a comparison: the variant in which it acted most. The counts and the answers are those of that variant. */
+  readonly variant?: number;
+}
+
+export interface DecidingDefault extends ActiveDefault {
+  /** The value that was tried, as YAML. */
+  readonly alternative: string;
+  /** One of the two is present: the seed that was run again, or the class of an estimate whose samples were. */
+  readonly seed?: number;
+  readonly samples?: { readonly of: string; readonly count: number };
+  readonly withDefault: RunAnswer;
+  /** `isLowerBound`: the samples ended before the system had recovered. */
+  readonly withAlternative: RunAnswer & { readonly isLowerBound?: true };
+  /** Present if a comparison that was repeated with the alternative confirms or changes its leaders. */
+  readonly leaders?: RepeatedLeaders;
+}
+
+/** The variants that lead in one condition, by `metric`, in a comparison over this many seeds. */
+export interface RepeatedLeaders {
+  readonly before: readonly number[];
+  readonly after: readonly number[];
+  readonly metric: string;
+  readonly seeds: number;
+}
+
+export interface OtherDefault extends ActiveDefault {
+  /** `smaller`: it moves the answer, but less than the deciding ones. `untested`: its experiment exceeded the budget, or was interrupted. */
+  readonly effect: 'none' | 'smaller' | 'untested';
+}
+
+export interface TestedDefaults {
+  /** At most two, the largest effect first. */
+  readonly deciding: readonly DecidingDefault[];
+  readonly others: readonly OtherDefault[];
+}

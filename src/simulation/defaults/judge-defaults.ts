@@ -1,0 +1,86 @@
+/** An experiment decides whether a default is named: the answer has to move, in either direction. */
+
+import type {
+  ActiveDefault,
+  DecidingDefault,
+  OtherDefault,
+  RunAnswer,
+  TestedDefaults,
+} from '../../engine/measure/defaults-result.ts';
+
+/** The loss or the mean latency has to move by over this share, and the loss by at least this many requests. */
+const MOVE = { share: 0.2, requests: 10 };
+const DECIDING_MAX = 2;
+
+export type AnswerPair = Pick<DecidingDefault, 'withDefault' | 'withAlternative' | 'samples'>;
+
+/** A closed loop makes more requests if they end sooner, so losses are compared at the traffic of the unchanged run. */
+function lostAtTrafficOf({ requests }: RunAnswer, other: RunAnswer): number {
+  return requests === undefined || !other.requests ? other.lost : (other.lost * requests) / other.requests;
+}
+
+export function movesLoss({ withDefault, withAlternative, samples }: AnswerPair): boolean {
+  const change = lostAtTrafficOf(withDefault, withAlternative) - withDefault.lost;
+  if (withAlternative.isLowerBound && change < 0) return false;
+  const inAll = Math.abs(change) * (samples?.count ?? 1);
+  return inAll >= MOVE.requests && Math.abs(change) > MOVE.share * withDefault.lost;
+}
+
+/** The larger mean latency over the smaller. 1 if one of them is not known. */
+function latencyFactor({ withDefault: { meanLatency: a }, withAlternative: { meanLatency: b } }: AnswerPair): number {
+  return a && b ? Math.max(a / b, b / a) : 1;
+}
+
+export function movesLatency({
+  withDefault: { meanLatency: a },
+  withAlternative: { meanLatency: b },
+}: AnswerPair): boolean {
+  return a !== undefined && b !== undefined && Math.abs(b - a) > MOVE.share * a;
+}
+
+export const movesAnswer = (pair: AnswerPair): boolean => movesLoss(pair) || movesLatency(pair);
+
+/** As a share of the requests, or in requests of an incident. 0 if the loss does not move. */
+function lossChange(pair: AnswerPair): number {
+  const { withDefault, withAlternative } = pair;
+  const change = Math.abs(lostAtTrafficOf(withDefault, withAlternative) - withDefault.lost);
+  return movesLoss(pair) ? change / (withDefault.requests ?? 1) : 0;
+}
+
+export const changesLeaders = ({ leaders }: Pick<DecidingDefault, 'leaders'>): boolean =>
+  leaders !== undefined && leaders.before.join() !== leaders.after.join();
+
+/** Another winner matters most, and a change of the loss more than one of the latency. */
+const byEffect = (a: DecidingDefault, b: DecidingDefault): number =>
+  Number(changesLeaders(b)) - Number(changesLeaders(a)) ||
+  lossChange(b) - lossChange(a) ||
+  latencyFactor(b) - latencyFactor(a);
+
+const asOther = (
+  { name, values, counter, count, variant }: ActiveDefault,
+  effect: OtherDefault['effect'],
+): OtherDefault => ({
+  name,
+  values,
+  counter,
+  count,
+  ...(variant !== undefined && { variant }),
+  effect,
+});
+
+export const isTested = (each: ActiveDefault | DecidingDefault): each is DecidingDefault => 'withAlternative' in each;
+
+/** Undefined without any. */
+export function judgeDefaults(all: readonly (ActiveDefault | DecidingDefault)[]): TestedDefaults | undefined {
+  if (all.length === 0) return undefined;
+  const tested = all.filter(isTested);
+  const moving = tested.filter(movesAnswer).sort(byEffect);
+  return {
+    deciding: moving.slice(0, DECIDING_MAX),
+    others: [
+      ...moving.slice(DECIDING_MAX).map((each) => asOther(each, 'smaller')),
+      ...all.filter((each) => !isTested(each)).map((each) => asOther(each, 'untested')),
+      ...tested.filter((each) => !movesAnswer(each)).map((each) => asOther(each, 'none')),
+    ],
+  };
+}

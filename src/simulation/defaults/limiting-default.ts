@@ -1,0 +1,39 @@
+/**
+ * A *limiting default* is a value that a file need not state, and that limits or protects something, such as a timeout or a retry budget.
+ * It declares a counter of how often it acted, and an alternative. docs/design/defaults.md has the method.
+ */
+
+import type { RunResult } from '../../engine/measure/result.ts';
+import type { ChangeSettings, RemedyContext } from '../compare/remedies/candidate.ts';
+
+export type FileContext = Pick<RemedyContext, 'scenario' | 'written'>;
+
+export interface DefaultKey {
+  readonly path: string;
+  /** The default, as YAML. The key is used only if the file lacks it, and if writing this value changes nothing. */
+  readonly value: string;
+  /** How to write a value, if the file has a short form above the key. Default: at `path`. */
+  settings?(value: string): ChangeSettings;
+}
+
+export interface LimitingDefault {
+  /** A noun, such as `retry budget`. */
+  readonly name: string;
+  /** A plural noun, such as `refused retries`. No other default has the same. */
+  readonly counter: string;
+  /** As YAML. */
+  readonly alternative: string;
+  /** The alternative if faults caused most of the loss. Default: `alternative`. */
+  readonly alternativeInOutages?: string;
+  /** It makes requests wait, so in a run without losses its count is compared with all requests. */
+  readonly delays?: true;
+  /** By subject, such as the name of a service. Default: those of `RunResult.limitCounts` under `counter`. */
+  counts?(run: RunResult): Readonly<Record<string, number>>;
+  /** The keys that set it for a subject. */
+  keys(subject: string, context: FileContext): readonly DefaultKey[];
+}
+
+export interface KindWithDefaults {
+  /** Those of the callers of a service, of faults and of the options of algorithms are declared for every kind. */
+  readonly limitingDefaults?: readonly LimitingDefault[];
+}
