@@ -7,6 +7,7 @@ export interface RunAnswer {
   readonly lost: number;
   /** In seconds, of the successful requests. Absent without any, and for incidents. */
   readonly meanLatency?: number;
+  readonly medianLatency?: number;
 }
 
 /** A default that the file does not state, and that acted often. */

@@ -32,6 +32,9 @@ export interface ExperimentSearch<Task extends ExperimentTask> {
   record(experiment: Task, outcome: ExperimentOutcome): void;
 }
 
+/** A run that has reached its end may take this many times `eventsMax` for its last requests. Without timeouts, they can take long. */
+const TO_FINISH = 2;
+
 export function runExperiment(
   { scenario, seed, measure, eventsMax, earlyEnd }: ExperimentTask,
   { skip, onProgress }: Pick<RunOptions, 'skip' | 'onProgress'> = {},
@@ -47,7 +50,8 @@ export function runExperiment(
       isQuiet = earlyEnd && watchQuiet(trace, own, earlyEnd);
     },
     endsNow: () => isQuiet?.() === true,
-    onProgress: (share, work) => onProgress?.(share, work) !== false && (share >= 1 || events() <= eventsMax),
+    onProgress: (share, work) =>
+      onProgress?.(share, work) !== false && events() <= (share < 1 ? 1 : TO_FINISH) * eventsMax,
   });
   if (result === undefined) return { events: events() };
   const stop = kernel?.now ?? Infinity;

@@ -39,8 +39,8 @@ export const callerDefaults: readonly LimitingDefault[] = [
     name: 'timeout',
     counter: 'timeouts',
     alternative: 'none',
-    // A caller without a timeout outlasts every outage, which says nothing about the default.
-    alternativeInOutages: '60s',
+    // A caller without a timeout outlasts every outage, and rules out the shortcuts of long runs.
+    mildAlternative: '60s',
     counts: timeoutsByCaller,
     keys: (caller, context) =>
       callsOf(caller, context).map(({ path, policy }) => ({

@@ -61,9 +61,9 @@ function actsOften({ delays }: LimitingDefault, runs: readonly DefaultsEvidence[
 }
 
 function alternativeOf(declared: LimitingDefault, runs: readonly DefaultsEvidence[]): string {
-  const lost = sum(runs.map(({ answer }) => answer.lost));
-  const hasOutages = 2 * sum(runs.map(({ lostInOutages }) => lostInOutages)) > lost;
-  return (hasOutages && declared.alternativeInOutages) || declared.alternative;
+  const lossOf = (some: readonly DefaultsEvidence[]): number => sum(some.map(({ answer }) => answer.lost));
+  const isMild = 2 * lossOf(runs.filter(({ needsMildAlternative }) => needsMildAlternative)) >= lossOf(runs);
+  return (isMild && declared.mildAlternative) || declared.alternative;
 }
 
 /** The default with `alternative` wherever it acted in these runs. Undefined if the file states all of those keys. */

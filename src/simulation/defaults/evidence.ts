@@ -1,5 +1,6 @@
 /** What one run shows of the limiting defaults: how often each acted, and its answer. */
 
+import { createHistogram } from '../../core/statistics/histogram.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
 import { NO_SOURCE } from '../../engine/measure/causes/attribution.ts';
 import type { RunAnswer } from '../../engine/measure/defaults-result.ts';
@@ -16,8 +17,8 @@ export interface DefaultsEvidence {
   readonly answer: RunAnswer & { readonly requests: number };
   /** By `idOf` of the default. */
   readonly counts: LimitCounts;
-  /** The part of `answer.lost` that is attributed to faults and changes. */
-  readonly lostInOutages: number;
+  /** See `LimitingDefault.mildAlternative`. */
+  readonly needsMildAlternative: boolean;
   /** The share of the time that was not fast-forwarded. Counters see only that. */
   readonly simulatedShare: number;
 }
@@ -35,11 +36,12 @@ export function answerOfRun({ availability: { counts }, latency, system }: RunRe
   const histograms = Object.entries(latency).flatMap(([operation, histogram]) =>
     users.length === 0 || users.some(({ name }) => operation.startsWith(`${name}.`)) ? histogram : [],
   );
-  const answered = sum(histograms.map(({ count }) => count));
+  const all = createHistogram();
+  for (const histogram of histograms) all.merge(histogram);
   return {
     requests: counts.attempted,
     lost: counts.failed + counts.unknown,
-    ...(answered > 0 && { meanLatency: sum(histograms.map((histogram) => histogram.sum)) / answered }),
+    ...(all.count > 0 && { meanLatency: all.mean, medianLatency: all.quantile(0.5) }),
   };
 }
 
@@ -50,10 +52,11 @@ export function defaultsEvidenceOf(run: RunResult): DefaultsEvidence {
     return acted.length === 0 ? [] : [[idOf(declared), Object.fromEntries(acted)] as const];
   });
   const ofOutages = (run.lostRequests ?? []).filter(({ sourceKind }) => sourceKind !== NO_SOURCE.sourceKind);
+  const answer = answerOfRun(run);
   return {
-    answer: answerOfRun(run),
+    answer,
     counts: Object.fromEntries(counts),
-    lostInOutages: sum(ofOutages.map(({ count }) => count)),
+    needsMildAlternative: run.fastForward !== undefined || 2 * sum(ofOutages.map(({ count }) => count)) > answer.lost,
     simulatedShare: 1 - (run.fastForward?.extrapolatedSeconds ?? 0) / run.virtualSeconds,
   };
 }

@@ -31,14 +31,19 @@ function latencyFactor({ withDefault: { meanLatency: a }, withAlternative: { mea
   return a && b ? Math.max(a / b, b / a) : 1;
 }
 
-export function movesLatency({
-  withDefault: { meanLatency: a },
-  withAlternative: { meanLatency: b },
-}: AnswerPair): boolean {
-  return a !== undefined && b !== undefined && Math.abs(b - a) > MOVE.share * a;
-}
+const moves = (before: number | undefined, after: number | undefined): boolean =>
+  before !== undefined && after !== undefined && Math.abs(after - before) > MOVE.share * before;
 
-export const movesAnswer = (pair: AnswerPair): boolean => movesLoss(pair) || movesLatency(pair);
+export const movesLatency = ({ withDefault, withAlternative }: AnswerPair): boolean =>
+  moves(withDefault.meanLatency, withAlternative.meanLatency);
+
+/** Where requests fail, the two means cover different requests, and a few slow ones decide them. The median then has to move too. */
+export function movesAnswer(pair: AnswerPair): boolean {
+  const { withDefault, withAlternative } = pair;
+  const isLossless = Math.max(withDefault.lost, withAlternative.lost) === 0;
+  const isGeneral = isLossless || moves(withDefault.medianLatency, withAlternative.medianLatency);
+  return movesLoss(pair) || (movesLatency(pair) && isGeneral);
+}
 
 /** As a share of the requests, or in requests of an incident. 0 if the loss does not move. */
 function lossChange(pair: AnswerPair): number {

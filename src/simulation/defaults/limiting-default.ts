@@ -23,8 +23,8 @@ export interface LimitingDefault {
   readonly counter: string;
   /** As YAML. */
   readonly alternative: string;
-  /** The alternative if faults caused most of the loss. Default: `alternative`. */
-  readonly alternativeInOutages?: string;
+  /** It is tried instead if faults and changes caused most of the loss, or if time is extrapolated. */
+  readonly mildAlternative?: string;
   /** It makes requests wait, so in a run without losses its count is compared with all requests. */
   readonly delays?: true;
   /** By subject, such as the name of a service. Default: those of `RunResult.limitCounts` under `counter`. */

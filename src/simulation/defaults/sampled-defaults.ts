@@ -41,12 +41,12 @@ function costliestStratum(estimation: Estimation): Stratum {
 function atFullLoad(evidence: DefaultsEvidence, share: number): DefaultsEvidence {
   const scaled = (counts: Readonly<Record<string, number>>): Record<string, number> =>
     Object.fromEntries(Object.entries(counts).map(([subject, count]) => [subject, count / share]));
-  const { answer, counts, lostInOutages } = evidence;
+  const { answer, counts } = evidence;
   return {
     ...evidence,
     answer: { requests: answer.requests / share, lost: answer.lost / share },
     counts: Object.fromEntries(Object.entries(counts).map(([id, own]) => [id, scaled(own)])),
-    lostInOutages: lostInOutages / share,
+    needsMildAlternative: true,
   };
 }
 
@@ -88,11 +88,16 @@ function tasksIn(scenario: Scenario, samples: readonly FinishedSample[], eventsM
 function answerOf(outcomes: readonly SampleOutcome[], isSteady: boolean): DecidingDefault['withDefault'] {
   const lost = outcomes.map(({ amounts }) => amounts.lost ?? 0);
   if (!isSteady) return { lost: mean(lost) };
-  const latencies = outcomes.flatMap(({ defaults }) => defaults?.answer.meanLatency ?? []);
+  const answers = outcomes.flatMap(({ defaults }) =>
+    defaults?.answer.meanLatency === undefined ? [] : defaults.answer,
+  );
   return {
     requests: mean(outcomes.map(({ amounts }) => amounts.requests ?? 0)),
     lost: mean(lost),
-    ...(latencies.length > 0 && { meanLatency: mean(latencies) }),
+    ...(answers.length > 0 && {
+      meanLatency: mean(answers.map(({ meanLatency = 0 }) => meanLatency)),
+      medianLatency: mean(answers.map(({ medianLatency = 0 }) => medianLatency)),
+    }),
   };
 }
 
