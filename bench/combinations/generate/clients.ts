@@ -131,3 +131,11 @@ export function addAttemptLimits(draw: Draw, system: System, { harsh }: Constrai
     client.retry = { lateAnswers: draw.chance(0.3), limitLast: draw.chance(0.3) };
   }
 }
+
+/** Removes the timeouts of all clients but the probes, and of some calls between services. */
+export function removeTimeouts(draw: Draw, { file, services }: System): void {
+  const clients = Object.values(file.clients as Record<string, Mapping>).filter(({ kind }) => kind !== 'probe');
+  const calls = services.flatMap(({ entry }) => (Array.isArray(entry.calls) ? (entry.calls as Mapping[]) : []));
+  for (const client of clients) client.timeout = 'none';
+  for (const call of calls) if (call.target !== undefined && draw.chance(0.5)) call.timeout = 'none';
+}

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { addBandwidths } from './bandwidths.ts';
 import { addCallGraphs } from './call-graphs.ts';
 import { addBadRelease, addChanges } from './changes.ts';
-import { addAttemptLimits, addClientCrash, addClients } from './clients.ts';
+import { addAttemptLimits, addClientCrash, addClients, removeTimeouts } from './clients.ts';
 import { addConnections, addSharedConnections } from './connections.ts';
 import { createDraw, type Draw, type Mapping } from './draw.ts';
 import { addExternal } from './edges.ts';
@@ -215,6 +215,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   addSharedConnections(draw, system, constraints.harsh === true && !constraints.skippable && name !== 'fast-forward');
   addAttemptLimits(draw, system, constraints);
   if ((name === 'faults' || name === 'anything') && draw.chance(0.3)) addSharedMachines(draw, system);
+  if (name === 'anything' && draw.chance(0.1)) removeTimeouts(draw, system);
   return { conditions: name, seed, system };
 }
 
