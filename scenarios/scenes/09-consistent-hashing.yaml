@@ -9,7 +9,6 @@ seed: 33
 
 topology:
   nodes: 5
-  links: {same-rack: {latency: {uniform: 20ms..40ms}}}
 
 services:
   web:

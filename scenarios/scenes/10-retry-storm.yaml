@@ -10,7 +10,6 @@ seed: 1
 topology:
   nodes: 4
   node: {cores: 1}
-  links: {same-rack: {latency: {uniform: 20ms..40ms}}}
 
 services:
   web: {kind: pool, serviceTime: {exponential: 40ms}, queue: 1000, balancer: power-of-two}

@@ -10,7 +10,6 @@ seed: 1
 topology:
   nodes: 8
   node: {cores: 1}
-  links: {same-rack: {latency: {uniform: 20ms..40ms}}}
 
 services:
   web:

@@ -10,7 +10,6 @@ seed: 42
 topology:
   regions: {eu: {zones: {a: {nodes: 2}, b: {nodes: 2}, c: {nodes: 1}}}}
   links:
-    same-node: {latency: 10us}
     same-rack: {latency: 100us}
     same-zone: {latency: 250us}
     cross-zone: {latency: 900us}

@@ -8,6 +8,7 @@ const PARTS = {
   services: '{db: {kind: replicated-store, consensus: raft}}',
   clients: '{users: {target: db, arrivals: {poisson: 5/s}}}',
 };
+const DB = 'db: {kind: replicated-store, consensus: raft}';
 const REGIONS = 'regions: {us: {nodes: 2}, eu: {nodes: 1}}';
 
 function parse(parts: object) {
@@ -52,7 +53,12 @@ it.each([
   [{ faults: '[{rolling-restart: nodes of db, at: 1s, interval: 9s, downtime: 2s}]' }, [/`gap: 9s`/, /`down: 2s`/]],
   [{ topology: `{${REGIONS}, rtt: 80ms}` }, [/cross-region: \{latency: 40ms\}/]],
   [{ topology: '{zones: {a: {nodes: 2}, b: {nodes: 1}}}', latency: '5ms' }, [/cross-zone: \{latency: 5ms\}/]],
-  [{ topology: '{nodes: 3, latency: 5ms}' }, [/`links: \{same-zone: \{latency: 5ms\}\}`/]],
+  [{ topology: '{nodes: 3, latency: 5ms}' }, [/`links: \{latency: 5ms\}`/]],
+  [{ topology: '{regions: {eu: {nodes: 3}}, rtt: 80ms}' }, [/`links: \{latency: 40ms\}`/]],
+  [{ topology: '{nodes: 3, links: {ping: 10ms}}' }, [/`latency: 5ms`/]],
+  [{ topology: '{nodes: 3, packetLoss: 1%}' }, [/`links: \{loss: 1%\}`/]],
+  [{ services: `{${DB}, front: {kind: load-balancer, calls: [{target: db}]}}` }, [/`target: db`/]],
+  [{ services: `{${DB}, near: {kind: cache, capacity: 9, calls: [{target: db, timeout: 1s}]}}` }, [/`origin: db`/]],
   [{ clients: '{users: {target: db, concurrency: 2, reads: 70%}}' }, [/\{read: 70%, write: 30%\}/]],
   [{ clients: '{users: {target: db, concurrency: 2, retries: {maxAttempts: 3}}}' }, [/"retry/, /"attempts"/]],
   [{ clients: '{users: {target: db, concurrency: 2, think: exp(1s)}}' }, [/\{exponential: 40ms\}/]],

@@ -56,6 +56,8 @@ interface Calling<Spec extends BaseSpec> {
   readonly callable?: Callable<Spec>;
   /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
   readonly requests?: RequestProtocol;
+  /** The messages among its own servers: none, or only from one node to another. Absent: any, also within a node. */
+  ownMessages?(spec: Spec): 'none' | 'between nodes' | undefined;
   /** The calls that it makes to other services for each request. */
   dependencies?(spec: Spec): readonly CallSpec[];
   /** The calls of its health checks and starts. */

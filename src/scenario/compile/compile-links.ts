@@ -23,12 +23,13 @@ const standardLatency = new Map(
 
 const latencyOf = (name: LinkClass): DistributionSpec => standardLatency.get(name)!().value;
 
-const link = (name: LinkClass, draft: LinkDraft | undefined): LinkSpec => ({
-  latency: draft?.latency ?? latencyOf(name),
-  loss: draft?.loss ?? 0,
-  duplicate: draft?.duplicate ?? 0,
-  reorder: draft?.reorder ?? 0,
-  bandwidth: draft?.bandwidth ?? Number.POSITIVE_INFINITY,
+/** `all`: the settings directly under `links`. */
+const link = (name: LinkClass, draft: LinkDraft | undefined, all?: LinkDraft): LinkSpec => ({
+  latency: draft?.latency ?? all?.latency ?? latencyOf(name),
+  loss: draft?.loss ?? all?.loss ?? 0,
+  duplicate: draft?.duplicate ?? all?.duplicate ?? 0,
+  reorder: draft?.reorder ?? all?.reorder ?? 0,
+  bandwidth: draft?.bandwidth ?? all?.bandwidth ?? Number.POSITIVE_INFINITY,
 });
 
 /**
@@ -132,16 +133,16 @@ export const compileLinks = (
   topology: TreeNode,
   reporter: Reporter,
 ): LinkPlan => {
-  const statesDistance = [['round-trips'], ['cross-region', 'latency']].some((path) =>
+  const statesDistance = [['round-trips'], ['latency'], ['cross-region', 'latency']].some((path) =>
     nodeAt(topology, ['links', ...path]),
   );
   if (!statesDistance) warnOfSameDistance(regions, keyIn(topology, 'regions') ?? topology, reporter);
-  const crossRegion = link('cross-region', draft?.['cross-region']);
+  const crossRegion = link('cross-region', draft?.['cross-region'], draft);
   return {
     sameNode: link('same-node', draft?.['same-node']),
-    sameRack: link('same-rack', draft?.['same-rack'] ?? draft?.['same-zone']),
-    sameZone: link('same-zone', draft?.['same-zone']),
-    crossZone: link('cross-zone', draft?.['cross-zone']),
+    sameRack: link('same-rack', draft?.['same-rack'] ?? draft?.['same-zone'], draft),
+    sameZone: link('same-zone', draft?.['same-zone'], draft),
+    crossZone: link('cross-zone', draft?.['cross-zone'], draft),
     crossRegion,
     regionPairs: draft === undefined ? {} : regionPairs(draft, regions, crossRegion, reporter),
   };

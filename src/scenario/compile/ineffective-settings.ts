@@ -15,12 +15,11 @@ import { checkAlertWindows } from './check-alert-windows.ts';
 import { idleInChannels } from './compile-channels.ts';
 import { idleBreakers } from './idle-breakers.ts';
 import { idleHardware } from './idle-hardware.ts';
+import { LINK_CLASSES, uncrossedLinks } from './idle-links.ts';
 import { idleInAlerts, idleInConfigChanges, idleInMaintenance, idleRepairRules } from './idle-safeguards.ts';
 
 /** Why a setting has no effect, and what would give it one. */
 const REASONS = {
-  oneRegion: ['there is only one region', 'cross-zone or same-zone, for links within it'],
-  oneZone: ['no region has a second zone', 'same-zone, for links within one, or zones in the topology'],
   streamsOnly: [
     'only datagrams are duplicated or reordered, and every service here uses streams',
     'transport: datagram at a service',
@@ -57,21 +56,15 @@ export interface Ineffective {
 /** The settings that would have no effect in a scenario. Only those that the file contains get a warning. */
 export type IneffectiveRule = (scenario: Scenario) => readonly Ineffective[];
 
-const LINKS = ['same-node', 'same-rack', 'same-zone', 'cross-zone', 'cross-region'] as const;
-
 const usesDatagrams = (service: ServiceSpec): boolean => 'transport' in service && service.transport === 'datagram';
 
-/** Links between places that the topology does not have, and settings that only datagrams use. */
+/** Settings of links that the transports or the regions of the scenario do not use. */
 const idleLinks = ({ topology, services, clients }: Scenario): Ineffective[] => {
   const links = (key: string) => ['topology', 'links', key] as const;
-  const regions = new Set(topology.nodes.map(({ region }) => region));
-  const zones = new Map(topology.nodes.map(({ zone, region }) => [zone, region]));
   const idle: Ineffective[] = [];
-  if (regions.size === 1) idle.push({ path: links('cross-region'), why: REASONS.oneRegion });
-  if (zones.size === regions.size) idle.push({ path: links('cross-zone'), why: REASONS.oneZone });
   if (!services.some(usesDatagrams)) {
-    for (const link of LINKS) {
-      for (const key of ['duplicate', 'reorder']) idle.push({ path: [...links(link), key], why: REASONS.streamsOnly });
+    for (const link of [['topology', 'links'], ...LINK_CLASSES.map(links)]) {
+      for (const key of ['duplicate', 'reorder']) idle.push({ path: [...link, key], why: REASONS.streamsOnly });
     }
   }
   if (clients.length === 0 && services.every(usesDatagrams))
@@ -159,9 +152,10 @@ const ignoredByTargets: IneffectiveRule = ({ services, clients }) =>
 const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[] =>
   repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: REASONS.nobodyWatched }];
 
-const RULES: readonly IneffectiveRule[] = [
+const RULES: readonly ((scenario: Scenario, tree: TreeNode) => readonly Ineffective[])[] = [
   idleControlPlane,
   idleRepairRules,
+  uncrossedLinks,
   idleLinks,
   idleInServices,
   idleHardware,
@@ -186,7 +180,7 @@ const find = (tree: TreeNode, path: Ineffective['path']): TreeNode | undefined =
  * function checks whether the file contains it. A value that is invalid on its own is an error during decoding instead.
  */
 export const warnOfIneffectiveSettings = (scenario: Scenario, tree: TreeNode, reporter: Reporter) => {
-  for (const { path, why, isWeak, name = String(path.at(-1)) } of RULES.flatMap((rule) => rule(scenario))) {
+  for (const { path, why, isWeak, name = String(path.at(-1)) } of RULES.flatMap((rule) => rule(scenario, tree))) {
     const node = find(tree, path);
     if (node !== undefined)
       reporter.warn(node.key ?? node, (isWeak ? messages.littleEffect : messages.noEffect)(name, why));

@@ -79,7 +79,7 @@ function spellingsOf({ key, value }: MapEntry, { forms, definitions }: KeyStep):
     (node.type === 'scalar' ? (converted(node.text)[0] ?? nameKnownAs(node.text, names)) : undefined) ??
     printTree(node);
   const asList = `[${(value.type === 'list' ? value.items : [value]).map(renamed).join(', ')}]`;
-  if (value.type !== 'scalar') return [written, asList, ...[rangeOf(value) ?? []].flat()];
+  if (value.type !== 'scalar') return [written, ...converted(written), asList, ...[rangeOf(value) ?? []].flat()];
   const isBare = /^\d+(\.\d+)?$/.test(value.text);
   const unit = unitOf(key.text);
   const units =

@@ -96,6 +96,10 @@ const settings = {
 
 const target = knownAs('service to url host name upstream backend', required(serviceName, 'the service to call'));
 
+/** For hints at a kind that has one target in place of `calls`: the first target in the text of such a list. */
+export const firstTargetOfCalls = (_key: string, calls: string): string | undefined =>
+  /\btarget: ([\w-]+)/.exec(calls)?.[1];
+
 const plainCall = record('a call such as {target: replica, timeout: 200ms}', { target, ...settings });
 
 const bare = decodeDefault(plainCall, '{target: any}');

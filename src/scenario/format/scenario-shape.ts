@@ -158,7 +158,7 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       withDefault(
         controlPlaneShape(vocabulary),
         DEFAULTS.controlPlane,
-        'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; with none (or off), failures are known at once and nothing is rescheduled',
+        'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; with none (or off), a failed server stays in service discovery and is not moved. Its callers never learn of the failure, unless they have health checks or outlier ejection. The manager of a batch cluster then gives a machine up when their connection breaks',
       ),
     ),
     repair: optionalPart(

@@ -6,7 +6,7 @@ import { either } from '../decode/alternatives.ts';
 import { mapOf, mapOrNames } from '../decode/collections.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration, randomOffset } from '../decode/random-quantity.ts';
-import { type Field, inherited, optional, record, withDefault } from '../decode/record.ts';
+import { type Field, inherited, optional, record, type WrittenDefault, withDefault } from '../decode/record.ts';
 import { choice, trueOrFalse } from '../decode/scalars.ts';
 import { asCondition, knownAs, titled } from '../decode/setting.ts';
 import { type Decoded, located, type Shape } from '../decode/shape.ts';
@@ -94,25 +94,35 @@ function halfOfRoundTrip(key: string, value: string): string | undefined {
   return time.ok && /rtt|ping|round/i.test(key) ? printQuantity('duration', Math.round(time.value / 2)) : undefined;
 }
 
+/** `scope` ends the documentation of each key. */
+const linkSettings = (latency: WrittenDefault | undefined, scope = '') => ({
+  latency: knownAs(
+    'delay rtt ping roundTrip',
+    latency === undefined
+      ? optional(randomDuration, `the one-way latency${scope}`)
+      : inherited(randomDuration, latency, `the one-way latency${scope}`),
+    { convert: halfOfRoundTrip },
+  ),
+  loss: knownAs(
+    'packetLoss lossRate drop dropRate',
+    inherited(chance, DEFAULTS.none, `share of the packets lost${scope}`),
+  ),
+  duplicate: inherited(chance, DEFAULTS.none, `share of the datagrams delivered twice${scope}`),
+  reorder: inherited(chance, DEFAULTS.none, `share of the datagrams that later ones overtake${scope}`),
+  bandwidth: knownAs(
+    'throughput',
+    inherited(
+      unlimitedOr('bandwidth', { above: 0 }),
+      DEFAULTS.unlimited,
+      `bytes per second in each direction, for each pair of machines${scope}`,
+    ),
+  ),
+});
+
+export const LINK_KEYS = ['latency', 'loss', 'duplicate', 'reorder', 'bandwidth'] as const;
+
 export const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
-  record('a link: latency, loss, duplicate, reorder, bandwidth', {
-    latency: knownAs(
-      'delay rtt ping roundTrip',
-      inherited(randomDuration, LATENCY_DEFAULTS[name], 'the one-way latency'),
-      { convert: halfOfRoundTrip },
-    ),
-    loss: knownAs('packetLoss lossRate drop dropRate', inherited(chance, DEFAULTS.none, 'share of the packets lost')),
-    duplicate: inherited(chance, DEFAULTS.none, 'share of the datagrams delivered twice'),
-    reorder: inherited(chance, DEFAULTS.none, 'share of the datagrams that later ones overtake'),
-    bandwidth: knownAs(
-      'throughput',
-      inherited(
-        unlimitedOr('bandwidth', { above: 0 }),
-        DEFAULTS.unlimited,
-        'bytes per second in each direction, for each pair of machines',
-      ),
-    ),
-  });
+  record(`a link: ${LINK_KEYS.join(', ')}`, linkSettings(LATENCY_DEFAULTS[name]));
 
 /** `topology.links`: the properties of the link between two locations. */
 export type LinkDraft = Decoded<ReturnType<typeof linkShape>>;
@@ -124,6 +134,7 @@ const measuredClouds = CLOUD_NAMES.map(
 );
 
 const linkFields = {
+  ...linkSettings(undefined, '. It applies between all nodes and clients, unless a class of links below sets its own'),
   'same-node': optional(linkShape('same-node'), 'links between processes on the same node'),
   'same-rack': optional(
     linkShape('same-rack'),
@@ -155,7 +166,7 @@ const linkFields = {
   ),
 };
 
-const LINKS = 'links: same-zone, cross-zone, …';
+const LINKS = 'links: latency, loss, same-zone, cross-zone, …';
 const linksShape = record(LINKS, linkFields);
 
 export type LinksDraft = Decoded<typeof linksShape>;
@@ -211,19 +222,24 @@ const linksField = (shape: Shape<LinksDraft>) =>
     'network',
     optional(
       asCondition(titled('', shape)),
-      'the latency, loss and bandwidth of links, by the distance between their ends',
+      'the latency, loss and bandwidth of all links, or by the distance between their ends',
     ),
   );
 
-/** Hints name the first key that fits. A user who gives one latency means the widest links of the topology. */
+function countOf(places: TreeNode | undefined): number {
+  if (places?.type === 'scalar') return Number(places.text);
+  return places?.type === 'map' ? places.entries.length : places?.type === 'list' ? places.items.length : 0;
+}
+
+/** A user who gives one latency for several regions or zones means the links between them. */
 function linksForHints(topology: TreeNode | undefined): Field<unknown> {
-  const has = (key: string): boolean => nodeAt(topology, [key]) !== undefined;
-  const widest = has('regions') ? 'cross-region' : has('zones') ? 'cross-zone' : 'same-zone';
-  const { 'same-node': _, 'same-rack': __, ...wider } = linkFields;
-  const field = linksField(record(LINKS, Object.assign({ [widest]: linkFields[widest] }, wider, linkFields)));
-  const convert = (key: string, value: string): string =>
-    `{${widest}: {latency: ${halfOfRoundTrip(key, value) ?? value}}}`;
-  return knownAs('network latency networkLatency rtt', field, { convert });
+  const hasSeveral = (key: string): boolean => countOf(nodeAt(topology, [key])) > 1;
+  const widest = hasSeveral('regions') ? 'cross-region' : hasSeveral('zones') ? 'cross-zone' : undefined;
+  const convert = (key: string, value: string): string => {
+    const link = `{latency: ${halfOfRoundTrip(key, value) ?? value}}`;
+    return widest === undefined ? link : `{${widest}: ${link}}`;
+  };
+  return knownAs('network latency networkLatency rtt', linksField(linksShape), { convert });
 }
 
 const topologyFields = {

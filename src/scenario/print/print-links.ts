@@ -1,7 +1,7 @@
 /** Prints the link settings that differ from the defaults. */
 import type { LinkPlan, LinkSpec } from '../../engine/cluster/topology.ts';
 import { printRecord } from '../decode/record.ts';
-import { linkShape } from '../format/topology-shape.ts';
+import { LINK_KEYS, linkShape } from '../format/topology-shape.ts';
 import { defaultScenario } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
@@ -85,10 +85,26 @@ const printSameRack = ({ sameRack, sameZone }: LinkPlan, standard: LinkPlan): Ma
   );
 };
 
+const BETWEEN_NODES = ['crossRegion', 'crossZone', 'sameZone', 'sameRack'] as const;
+
+/** The settings that go directly under `links`: no class has its default, and the widest shares its value with another. */
+function commonSettings(links: LinkPlan, standard: LinkPlan): Partial<LinkSpec> {
+  const keys = LINK_KEYS.filter(
+    (key) =>
+      BETWEEN_NODES.every((name) => !same(links[name][key], standard[name][key])) &&
+      BETWEEN_NODES.slice(1).some((name) => same(links[name][key], links.crossRegion[key])),
+  );
+  return Object.fromEntries(keys.map((key) => [key, links.crossRegion[key]]));
+}
+
 /** `regions` in the order of the topology. RangeError on links that no file can describe. */
 export const printLinks = (links: LinkPlan, regions: readonly string[]): Mapping => {
-  const standard = defaultScenario().topology.links;
+  const defaults = defaultScenario().topology.links;
+  const common = commonSettings(links, defaults);
+  const standard = { ...defaults };
+  for (const name of BETWEEN_NODES) standard[name] = { ...defaults[name], ...common };
   return mapping(
+    ...printRecord(linkShape('same-zone'), common).fields,
     ['same-node', unlessEmpty(printLink(links.sameNode, standard.sameNode))],
     ['same-rack', printSameRack(links, standard)],
     ['same-zone', unlessEmpty(printLink(links.sameZone, standard.sameZone))],

@@ -86,6 +86,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   settings: poolSettings,
   movable: true,
   hasLoad: true,
+  ownMessages: ({ cache }) => (cache === undefined ? 'none' : undefined),
   hasInstances: true,
   callable: {
     hasConnections: true,

@@ -81,6 +81,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   settings: storeSettings,
   hasLeader: true,
   holdsData: true,
+  ownMessages: () => 'between nodes',
   mostDiskBytes,
   hasLoad: true,
   isStore: true,

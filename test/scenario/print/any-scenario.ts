@@ -143,10 +143,11 @@ const roundTrips = (regions: readonly string[]): fc.Arbitrary<Record<string, Jso
 const links = (regions: readonly string[]): Drafts =>
   fc
     .tuple(
+      fc.option(link, { nil: {} }),
       some({ 'same-node': link, 'same-rack': link, 'same-zone': link, 'cross-zone': link, 'cross-region': link }),
       regions.length > 1 ? fc.option(roundTrips(regions), { nil: {} }) : fc.constant({}),
     )
-    .map(([classes, table]) => ({ ...(classes as object), ...table }));
+    .map(([all, classes, table]) => ({ ...(all as object), ...(classes as object), ...table }));
 
 const topology: Drafts = fc
   .oneof(

@@ -119,6 +119,8 @@ clients:
       printScenario(read(COUNTEREXAMPLE.replace(/links: .*/, `links: ${text}`))).match(/ {2}links: (.*)/)?.[1];
     for (const same of [
       '{same-zone: {latency: 1ms}}',
+      '{latency: 20ms, loss: 1%}',
+      '{latency: 20ms, same-rack: {latency: 1ms}}',
       '{same-rack: {latency: 1ms}, same-zone: {loss: 1%}}',
       '{same-rack: {latency: {lognormal: {median: 100us, p99: 500us}}}, same-zone: {loss: 1%}}',
       '{same-rack: {latency: 250us}}',

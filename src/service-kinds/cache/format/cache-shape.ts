@@ -8,7 +8,7 @@ import { choice, references } from '../../../scenario/decode/scalars.ts';
 import { asCondition, knownAs, tunable } from '../../../scenario/decode/setting.ts';
 import { refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { attemptTimeoutField, callTimeoutShape, retryShape } from '../../../scenario/format/call-policy-shape.ts';
-import { callShape } from '../../../scenario/format/call-shape.ts';
+import { callShape, firstTargetOfCalls } from '../../../scenario/format/call-shape.ts';
 import { serviceKindField } from '../../../scenario/format/service-fields.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { type PoolDraft, poolFields } from '../../pool/format/pool-shape.ts';
@@ -37,11 +37,12 @@ function cacheRecord(vocabulary: Vocabulary) {
       'servers that hold copies of what another service answers. It is measured like a pool, and also has cache metrics',
     ),
     origin: knownAs(
-      'backend upstream target source store database',
+      'backend upstream target source store database calls',
       required(
         references('the name of a service'),
         'the service that has the data; it can be another cache, which gives two tiers of caches',
       ),
+      { convert: firstTargetOfCalls },
     ),
     mode: withDefault(
       choice('mode', ['read-through', 'look-aside'], { 'look-aside': 'cache-aside lazy' }),

@@ -20,6 +20,7 @@ import {
   connectTimeoutField,
   retryShape,
 } from '../../../scenario/format/call-policy-shape.ts';
+import { firstTargetOfCalls } from '../../../scenario/format/call-shape.ts';
 import {
   FORWARD_TO,
   persistentConnectionsField,
@@ -48,11 +49,12 @@ const balancerRecord = (vocabulary: Vocabulary) =>
       'proxies that forward requests to a pool or a replicated store. Its metrics are those of a pool',
     ),
     target: knownAs(
-      'backend upstream cluster service pool to proxyPass',
+      'backend upstream cluster service pool to proxyPass calls',
       required(
         references('the name of a pool or a replicated store'),
         'the pool whose servers the load balancer forwards requests to (its backends), or the store whose primary it finds by health checks. Requests and responses have the sizes that they have at that pool',
       ),
+      { convert: firstTargetOfCalls },
     ),
     forwardTo: optional(located(proxyRoleShape), `in front of a store: ${FORWARD_TO} (default: primary)`),
     nodes: optional(nodesShape, 'the nodes, with one load balancer on each; all nodes by default'),
