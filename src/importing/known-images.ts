@@ -12,6 +12,10 @@ export interface Software {
   readonly isClustered?: boolean;
   /** A provider runs it, so its size is a guess, and upgrades of the cluster do not drain it. */
   readonly isManaged?: boolean;
+  /** It keeps its data in memory, so no cache stands in front of it. */
+  readonly isInMemory?: boolean;
+  /** Only the address in a variable speaks for it, which may as well be a link for users. */
+  readonly isUnconfirmed?: boolean;
   /** Users reach it through a connection that it opens itself, so it needs no published port. */
   readonly isTunnel?: boolean;
 }
@@ -36,7 +40,7 @@ const SOFTWARE = new Map<string, Software>([
   ['spilo', PATRONI],
   ...families(
     `postgres|postgresql|postgis|timescaledb|pgvector|pgvecto-rs|pgautoupgrade|pg mysql|mariadb|percona|percona-xtradb
-    redis|valkey|keydb|dragonfly|redismod|sentinel mssql|sqlserver|azure-sql-edge clickhouse influxdb neo4j couchdb solr meilisearch qdrant weaviate`,
+    mssql|sqlserver|azure-sql-edge clickhouse influxdb neo4j couchdb solr meilisearch qdrant weaviate`,
     { role: 'store', model: ASYNCHRONOUS },
   ),
   ...families('elasticsearch opensearch', {
@@ -49,6 +53,7 @@ const SOFTWARE = new Map<string, Software>([
     isClustered: true,
     model: { consensus: 'raft' },
   }),
+  ...family('redis|valkey|keydb|dragonfly|redismod|sentinel', { role: 'store', model: ASYNCHRONOUS, isInMemory: true }),
   ...family('mongo|mongodb', { role: 'store', model: { consensus: 'raft' } }),
   ...family('etcd', { role: 'store', isClustered: true, product: 'etcd' }),
   ...family('cassandra|scylla', { role: 'store', isClustered: true, model: { replication: 'quorum' } }),

@@ -23,6 +23,16 @@ describe('memcached in a draft', () => {
     });
   });
 
+  it.each([
+    ['redis', undefined],
+    ['redis, db', 'db'],
+  ])('does not have Redis as its origin if its caller uses %s', (stores, origin) => {
+    const { services } = scenarioOf(`${compose(stores)}\n  redis: {image: redis}`);
+    const named = Object.fromEntries(services.map((service) => [service.name, service]));
+    expect('cache' in named.memo ? named.memo.cache?.origin : undefined).toBe(origin);
+    expect(named.web).toHaveProperty('calls', expect.arrayContaining([expect.objectContaining({ target: 'redis' })]));
+  });
+
   it('stays a pool if its origin is unclear', () => {
     expect(serviceOf('db, ledger', 'memo')).not.toHaveProperty('cache');
   });

@@ -95,7 +95,7 @@ describe('a draft from Kubernetes manifests', () => {
   it('says which services no request reaches, and that a host is outside the input', () => {
     const { unreached, warnings } = draftOf(MANIFESTS.replace('API_HOST: api', 'API_HOST: api.example.com'));
     expect(unreached).toEqual(['api']);
-    expect(warnings).toContainEqual(expect.stringMatching(/not in the input are external services.*: api-external$/));
+    expect(warnings).toContainEqual(expect.stringMatching(/has them as comments.*: api-external$/));
   });
 
   it('tells a Helm template from a rendered alert rule', () => {

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
+import type { ImportChoices } from '../../src/importing/choices.ts';
 import { importScenario } from '../../src/importing/import-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { temporaryFolder } from '../cli/fivenines.ts';
@@ -127,8 +128,8 @@ services:
     ports: ["8080:8080"]
 `;
 
-export const draftOf = (text: string) =>
-  importScenario({ source: 'input.yaml', files: [{ name: 'input.yaml', text }], skipped: [] });
+export const draftOf = (text: string, choices: ImportChoices = {}) =>
+  importScenario({ source: 'input.yaml', files: [{ name: 'input.yaml', text }], skipped: [], choices });
 
 /** Throws unless the draft is valid. */
 export function scenarioOf(input: string) {

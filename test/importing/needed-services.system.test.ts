@@ -39,7 +39,7 @@ describe('a draft keeps what the system needs', () => {
     ],
     [
       { web: web({ DB_HOST: `${SECRET}.example.com`, SMTP_HOST: 'mx.example.com', APP_URL: 'https://example.com' }) },
-      ['db-external', 'smtp-external', 'web → db-external smtp-external?'],
+      ['db-external', 'web → db-external'],
     ],
   ])('in system %#', (services, graph) => {
     expect(graphOf({ services })).toEqual(graph);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { scenarioOf } from '../simulation/run-text.ts';
 import { draftOf, graphOf, SECRET } from './inputs.ts';
 
 const web = (environment = {}, more = {}) => ({ image: 'web', ports: ['80:80'], environment, ...more });
@@ -29,7 +30,10 @@ describe('hosts outside the input', () => {
     ['RATES_URL', 'https://a.example.com/rates.csv.gz', 'rates-external?'],
     ['CHECKOUT_URL', 'https://a.example.com/v1', 'checkout-external'],
   ])('are optional if only a download uses them: %s', (key, value, call) => {
-    expect(graphOf({ services: { web: web({ [key]: value }) } })).toContain(`web → ${call}`);
+    const keep = [call.replace('?', '')];
+    const { text } = draftOf(JSON.stringify({ services: { web: web({ [key]: value }) } }), { keep });
+    const [{ target, required = true }] = parse(text).services.web.calls;
+    expect(`${target}${required ? '' : '?'}`).toBe(call);
   });
 
   it.each(['REDIS_URL', 'SERVICEBUS_CONNECTIONSTRING'])('include a store whose %s is in a Secret', (key) => {
@@ -69,6 +73,29 @@ describe('hosts outside the input', () => {
       expect(graphOf([caller, ...input])).toEqual(['pg', 'web → pg']);
       expect(draftOf(JSON.stringify([caller, ...input])).text).not.toContain(host);
     }
+  });
+});
+
+describe('an outside address that may be a link', () => {
+  const LINKS = { RECEIPT_PAGE_BASE_URL: 'https://www.example-shop.org', PAY_URL: 'https://pay.example.com' };
+  const switchedOn = (text: string): string =>
+    text.replace(/^( +)# (?= *(- \{|calls:|[\w-]+-external:|kind:|availability:|latency:))/gm, '$1');
+
+  it.each([
+    ['no other call', {}, []],
+    ['a call to a store', { DB_HOST: 'sql.example.com' }, ['db-external']],
+  ])('is a comment that can be switched on, in a service with %s', (_, more, called) => {
+    const { text, warnings } = draftOf(JSON.stringify({ services: { web: web({ ...LINKS, ...more }) } }));
+    const targetsIn = (file: string) =>
+      scenarioOf(file).services.flatMap((spec) => ('calls' in spec ? spec.calls.map(({ target }) => target) : []));
+    expect(targetsIn(text)).toEqual(called);
+    expect(targetsIn(switchedOn(text))).toEqual([...called, 'receipt-page-external', 'pay-external']);
+    expect(warnings).toContainEqual(expect.stringMatching(/as comments.*: receipt-page-external, pay-external$/));
+  });
+
+  it('is a service if another setting names a store at the same host', () => {
+    const environment = { ADMIN_URL: 'https://a.example.com', DB_HOST: 'a.example.com' };
+    expect(graphOf({ services: { web: web(environment) } })).toContain('web → admin-external');
   });
 });
 

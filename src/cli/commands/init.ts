@@ -65,7 +65,8 @@ export const initCommand: CommandModule<object, InitArguments> = {
       .option('keep', {
         type: 'string',
         nargs: 1,
-        describe: 'Import these services although they look like tools or are switched off; separated by commas',
+        describe:
+          'Import these services although they look like tools or links, or are switched off; separated by commas',
       })
       .option('drop', {
         type: 'string',

@@ -1,13 +1,19 @@
-/** Hosts that the input names and does not run, such as a managed database. Each becomes an external service, named after its setting. */
+/**
+ * Hosts that the input names and does not run, such as a managed database. Each becomes an external service, named after its setting.
+ * A store, a route and a host of the cluster are dependencies. Any other address may be a link for users, and is marked as unconfirmed.
+ */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Notes } from '../deployment.ts';
 import { isHostKey, isRemoteHost } from '../host-names.ts';
 import { printable } from '../import-error.ts';
+import type { Software } from '../known-images.ts';
 import { TELEMETRY_KEY } from './calls.ts';
 import type { Mention } from './mentions.ts';
 import { listed, wordsOf } from './names.ts';
 import type { KnownUnit } from './redundancy.ts';
 import { holdsData } from './roles.ts';
+
+const OUTSIDE: Software = { name: 'outside the input', role: 'external' };
 
 const DATABASE =
   /(?<![a-z])(db|database|datasource|pg(?=host|[^a-z])|postgres|mysql|mariadb|mongo|jdbc|sql|rds(?![a-z]))/i;
@@ -17,9 +23,6 @@ const OTHER_STORE =
 const CACHE_OR_BROKER = /(?<![a-z])(redis|valkey|amqp|rabbit|kafka|broker|nats|service_?bus|event_?hub|sqs)/i;
 const ADDRESS_KEY =
   /(host(s|_?name)?|addr(ess(es)?)?|ur[il]s?|endpoints?|dsn|servers?|brokers|nodes|connection_?string)[_\d]*$/i;
-/** Addresses that a service only shows to its users. */
-const LINK_KEY =
-  /^([a-z\d]+_)?((base|root|web|server)_?ur[il]|hostname)$|^(url|host)$|(^|_)(app|site|self|external|frontend|front|client|browser|website|domain|nextauth|cdn|assets?|static|docs?|help|support|logo|terms|privacy|home(page)?|login|logout|vite)_?(base_?)?(ur[il]|host)/i;
 const FILLER =
   /^(hosts?|hostname|name|addr|address(es)?|ur[il]s?|endpoints?|dsn|servers?|service|conn(ection)?(strings?)?|str(ing)?|base|spring|bootstrap|\d\d+)$/;
 
@@ -32,6 +35,12 @@ function storeIn({ key, id, unknown }: Mention): string | undefined {
 const isVariable = ({ key }: Mention, { unit }: KnownUnit): boolean =>
   key !== '' && unit.variables.some(([name]) => name === key);
 
+const namesStore = (mention: Mention): boolean =>
+  storeIn(mention) !== undefined && (isHostKey(mention.key) || !/https?:/.test(mention.id));
+
+const isDependency = (host: string, mention: Mention): boolean =>
+  mention.evidence === 'route' || host.includes('.svc') || namesStore(mention);
+
 /** Files and commands are full of links, so only stores and hosts of the cluster count in them. */
 function outsideHostOf(mention: Mention, caller: KnownUnit, ownHosts: ReadonlySet<string>): string | undefined {
   const { evidence, key, id, targets, unknown } = mention;
@@ -41,9 +50,7 @@ function outsideHostOf(mention: Mention, caller: KnownUnit, ownHosts: ReadonlySe
   if (host.includes('.svc')) return host;
   const isAddress = ADDRESS_KEY.test(key) || /:\/\/|=.*\b(host|server)=/i.test(id);
   if (!isAddress || /sqlite|file:/i.test(id)) return undefined;
-  const isLink = LINK_KEY.test(key) && !/api|pay|backend|auth/i.test(key.replace(/nextauth/i, ''));
-  const isStore = storeIn(mention) !== undefined && (isHostKey(key) || !/https?:/.test(id));
-  return isStore || (isVariable(mention, caller) && isHostKey(key) && !isLink) ? host : undefined;
+  return namesStore(mention) || (isVariable(mention, caller) && isHostKey(key)) ? host : undefined;
 }
 
 export const namesOutsideStore = (mention: Mention, caller: KnownUnit): boolean =>
@@ -76,6 +83,7 @@ export function withOutsideHosts(
   { warnings }: Notes,
 ): KnownUnit[] {
   const outside = new Map<string, KnownUnit>();
+  const confirmed = new Set<string>();
   const names: string[] = [];
   const uniqueName = (base: string): string => {
     let name = base;
@@ -85,7 +93,7 @@ export function withOutsideHosts(
   };
   const pointedAt = (host: string, mention: Mention, caller: KnownUnit): Mention => {
     const { unit } = getOrCreate(outside, host, () => ({
-      software: { name: 'outside the input', role: 'external' } as const,
+      software: OUTSIDE,
       mentions: [],
       unit: {
         workload: {
@@ -100,6 +108,7 @@ export function withOutsideHosts(
         files: [],
       },
     }));
+    if (isDependency(host, mention)) confirmed.add(host);
     return { ...mention, targets: [unit], unknown: [] };
   };
   const own = members.filter(({ software }) => !software?.isManaged);
@@ -123,18 +132,23 @@ export function withOutsideHosts(
       const isUsed = caller.software?.role !== 'tool' || storeIn(mention) !== undefined;
       return isUsed ? pointedAt(host, mention, caller) : mention;
     });
-    const namesStore = mentions.some((each) => each.targets.length > 0 && storeIn(each) !== undefined);
+    const hasStore = mentions.some((each) => each.targets.length > 0 && storeIn(each) !== undefined);
     const hidden = absentKinds
       .filter((kind) => !mentions.some(({ key, targets }) => kind.test(key) && targets.length > 0))
-      .flatMap((kind) => hiddenAddress(caller, kind) ?? (namesStore ? undefined : storeOfSecret(caller, kind)) ?? [])
+      .flatMap((kind) => hiddenAddress(caller, kind) ?? (hasStore ? undefined : storeOfSecret(caller, kind)) ?? [])
       .map((key) =>
         pointedAt(key, { evidence: 'host', key, id: key, targets: [], unknown: [], isRequired: true }, caller),
       );
     return { ...caller, mentions: [...mentions, ...hidden] };
   });
-  if (names.length > 0)
+  const used = [...outside].flatMap(([host, { unit }]) => (confirmed.has(host) ? printable(unit.workload.name) : []));
+  if (used.length > 0)
     warnings.push(
-      `hosts that are not in the input are external services with an assumed availability: ${listed(names.map((name) => printable(name)))}`,
+      `hosts that are not in the input are external services with an assumed availability: ${listed(used)}`,
     );
-  return [...callers, ...outside.values()];
+  const unconfirmed = { ...OUTSIDE, isUnconfirmed: true };
+  return [
+    ...callers,
+    ...[...outside].map(([host, each]) => (confirmed.has(host) ? each : { ...each, software: unconfirmed })),
+  ];
 }

@@ -17,6 +17,8 @@ export interface DraftService {
   readonly workload: Workload;
   /** Acyclic, also through `consumers`. */
   calls: DraftCall[];
+  /** Its calls to unconfirmed hosts, which the draft has as comments. */
+  suggestedCalls: DraftCall[];
   /** For a broker. */
   readonly consumers: DraftService[];
   coordinator?: DraftService;
@@ -25,6 +27,8 @@ export interface DraftService {
 export interface InferredCalls {
   /** Callers before the services that they call. */
   readonly services: readonly DraftService[];
+  /** The targets of `suggestedCalls`. They are not among `services`. */
+  readonly suggested: readonly DraftService[];
   /** At least one. */
   readonly entries: readonly DraftService[];
   /** By the index of a workload. */
@@ -186,7 +190,9 @@ function withPeers(entries: readonly DraftService[], all: readonly DraftService[
 export function buildCallGraph(system: ImportedSystem, choices: ImportChoices, { gaps }: Notes): InferredCalls {
   const { workloads, recorded, omitted = [] } = system;
   const names = serviceNames(workloads);
-  const all = workloads.map((workload, i): DraftService => ({ name: names[i], workload, calls: [], consumers: [] }));
+  const all = workloads.map(
+    (workload, i): DraftService => ({ name: names[i], workload, calls: [], suggestedCalls: [], consumers: [] }),
+  );
   const namesOf = ({ name, workload }: DraftService): string[] => [name, workload.name, ...workload.aliases];
   checkChoices(choices, [...all.flatMap(namesOf), ...omitted]);
   const named = (wanted: readonly string[] = []): DraftService[] =>
@@ -197,16 +203,24 @@ export function buildCallGraph(system: ImportedSystem, choices: ImportChoices, {
     throw new ImportError(
       'traces show the entries and the calls, so --entry and --drop cannot change them: use override and remove in your own file',
     );
-  const kept = all.filter((each) => !removed.includes(each));
+  const confirmed = named(choices.keep);
+  const unconfirmed = all.filter(
+    (each) => each.workload.software?.isUnconfirmed && !each.workload.recorded && !confirmed.includes(each),
+  );
+  const kept = all.filter((each) => !removed.includes(each) && !unconfirmed.includes(each));
   const consumer = kept.find(({ workload }) => removed.includes(all[workload.consumes?.target ?? -1]));
   if (consumer !== undefined) throw new ImportError(`--drop removes the broker of ${consumer.name}: drop that too`);
   if (kept.length === 0) throw new ImportError('--drop leaves no service');
   if (removed.length > 0) gaps.push(`these services are dropped by --drop: ${listed(removed.map(({ name }) => name))}`);
   for (const service of kept) {
     const { calls, coordinator } = service.workload;
-    service.calls = calls
-      .map((call) => ({ ...call, target: all[call.target] }))
-      .filter(({ target }) => kept.includes(target));
+    const resolved = calls.map((call) => ({ ...call, target: all[call.target] }));
+    service.calls = resolved.filter(({ target }) => kept.includes(target));
+    // Traces show all calls of a service.
+    const suggested = service.workload.recorded === undefined ? resolved : [];
+    service.suggestedCalls = suggested.filter(
+      ({ target }) => unconfirmed.includes(target) && !removed.includes(target),
+    );
     service.coordinator = kept.find((each) => each === all[coordinator ?? -1]);
   }
   const outerFirst = ({ workload: { exposure, isRouter, name } }: DraftService): number =>
@@ -231,5 +245,6 @@ export function buildCallGraph(system: ImportedSystem, choices: ImportChoices, {
     gaps.push(
       `no service of the input publishes to ${listed(unfed.map(({ name }) => name))}, so clients stand for the producers, and a failed consumer causes them no downtime`,
     );
-  return { services, entries, nameOf: (i) => names[i] };
+  const suggested = [...new Set(services.flatMap(({ suggestedCalls }) => suggestedCalls.map(({ target }) => target)))];
+  return { services, suggested, entries, nameOf: (i) => names[i] };
 }

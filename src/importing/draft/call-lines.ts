@@ -11,7 +11,7 @@ import {
   MINOR_SHARE,
   minorAmong,
 } from './call-graph.ts';
-import { assumed, inBraces, indent } from './lines.ts';
+import { assumed, commentedOut, inBraces, indent, section } from './lines.ts';
 import type { DraftContext } from './service-lines.ts';
 
 /** The default timeout of a call. */
@@ -30,23 +30,26 @@ export const EVIDENCE: Readonly<Record<CallEvidence, string>> = {
   secret: 'this service uses a Secret that is named after it',
 };
 
+const isWorthCaching = ({ workload: { software } }: DraftService): boolean =>
+  software?.role === 'store' && !software.isInMemory;
+
 /** The store behind a cache: the only one that all its callers call. Undefined for other services, and if there is no such store. */
 export function originOf(service: DraftService, { reached }: DraftContext): DraftService | undefined {
-  if (service.workload.software?.role !== 'cache' || service.calls.length > 0) return undefined;
+  if (service.workload.software?.role !== 'cache' || service.calls.length + service.suggestedCalls.length > 0)
+    return undefined;
   // Traces show the calls to the store themselves.
   if ([...reached].some(({ workload }) => workload.recorded !== undefined)) return undefined;
   const callees = [...reached]
     .map(({ calls }) => calls.map(({ target }) => target))
     .filter((all) => all.includes(service));
-  const common = callees[0]?.filter(
-    (target) => target.workload.software?.role === 'store' && callees.every((all) => all.includes(target)),
-  );
+  const common = callees[0]?.filter((target) => isWorthCaching(target) && callees.every((all) => all.includes(target)));
   return common?.length === 1 ? common[0] : undefined;
 }
 
 const percentOf = (share: number): string | undefined =>
   share === 1 ? undefined : `${Math.max(0.01, Number((100 * share).toPrecision(3)))}%`;
 
+/** The key `calls` with its list. */
 export function callLines(service: DraftService, context: DraftContext): string[] {
   const { load } = context;
   const keysOf = ({ target, optional }: DraftCall) => {
@@ -75,10 +78,8 @@ export function callLines(service: DraftService, context: DraftContext): string[
     ),
   ];
   const cached = service.calls.map(({ target }) => originOf(target, context));
-  const others = service.calls.flatMap((call, index) => {
+  const linesOf = (call: DraftCall, origin?: DraftService): string[] => {
     const { target, optional } = call;
-    // The calls to a cache stand for those to its origin.
-    if (alternatives.includes(call) || cached.includes(target)) return [];
     const share = load.shareOf(target);
     const line = (part: number, write?: string): string =>
       `- ${inBraces({ target: target.name, share: percentOf(part * share), write, ...keysOf(call) })}`;
@@ -93,10 +94,18 @@ export function callLines(service: DraftService, context: DraftContext): string[
         ),
         `${how}; ${whyOf(call)}${capped}`,
       ),
-      ...(isStore(cached[index] ?? target) && !isBroker
+      ...(isStore(origin ?? target) && !isBroker
         ? [assumed(line(WRITE_SHARE, 'true'), 'one write for ten reads')]
         : []),
     ];
-  });
-  return [...(alternatives.length > 0 ? choice : []), ...others];
+  };
+  // The calls to a cache stand for those to its origin.
+  const others = service.calls.flatMap((call, index) =>
+    alternatives.includes(call) || cached.includes(call.target) ? [] : linesOf(call, cached[index]),
+  );
+  const made = [...(alternatives.length > 0 ? choice : []), ...others];
+  const suggested = service.suggestedCalls.flatMap((call) => linesOf(call));
+  return made.length > 0
+    ? section('calls', [...made, ...commentedOut(suggested)])
+    : commentedOut(section('calls', suggested));
 }

@@ -9,6 +9,8 @@ export const assumed = (line: string, why?: string): string =>
 /** `source` names the field of the input. */
 export const from = (line: string, source: string): string => `${line}  # ${source}`;
 
+export const commentedOut = (lines: readonly string[]): string[] => lines.map((line) => `# ${line}`);
+
 export const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 
 /** Nothing if there are no lines. */

@@ -3,7 +3,7 @@ import { type Check, type ImportedSystem, titleOf } from '../system.ts';
 import { type AssumedLoad, serviceMilliseconds, speedOf } from './assumed-load.ts';
 import { type DraftService, isExternal, isPool, isQueue, isReplicated, isStore } from './call-graph.ts';
 import { callLines, EVIDENCE, originOf } from './call-lines.ts';
-import { assumed, from, inBraces, indent, offsetFor, pairs, section } from './lines.ts';
+import { assumed, commentedOut, from, inBraces, indent, offsetFor, pairs, section } from './lines.ts';
 
 /** A quarter of the default price of a machine, which has four cores. */
 const DOLLARS_PER_CORE_HOUR = 0.048;
@@ -170,7 +170,7 @@ function poolLines(service: DraftService, context: DraftContext): string[] {
   const work = recorded?.(context.nameOf) ?? [
     assumed(`serviceTime: {exponential: ${serviceMilliseconds(service)}ms}`, 'CPU time of a request'),
     assumed('concurrency: 100'),
-    ...section('calls', callLines(service, context)),
+    ...callLines(service, context),
   ];
   return [
     ...(origin === undefined ? ['kind: pool'] : cacheLines(origin)),
@@ -204,6 +204,7 @@ export function productBackends(services: readonly DraftService[]): Map<DraftSer
     const { software, settings, autoscaler, recorded } = service.workload;
     if (software?.role !== 'proxy' || settings === undefined || autoscaler || recorded || service.calls.length !== 1)
       continue;
+    if (service.suggestedCalls.length > 0) continue;
     const [{ target, optional }] = service.calls;
     const isPlain =
       target.workload.software === undefined &&
@@ -262,6 +263,12 @@ function bodyLines(service: DraftService, context: DraftContext): string[] {
     ...placementLines(service, context),
   ];
 }
+
+/** An unconfirmed host, as a comment. */
+export const suggestedLines = (service: DraftService, context: DraftContext): string[] => [
+  `# If requests need this outside host, remove the comment signs below and at its calls, or import with --keep ${service.name}`,
+  ...commentedOut([`${service.name}:`, ...indent(bodyLines(service, context))]),
+];
 
 export function serviceLines(service: DraftService, context: DraftContext): string[] {
   const { software, merged } = service.workload;

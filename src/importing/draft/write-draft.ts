@@ -16,7 +16,7 @@ import {
 } from './call-graph.ts';
 import { assumed, inBraces, section } from './lines.ts';
 import { controlPlaneLines, faultLines, maintenanceLines, repairLines } from './operations-lines.ts';
-import { type DraftContext, instancesOf, productBackends, serviceLines } from './service-lines.ts';
+import { type DraftContext, instancesOf, productBackends, serviceLines, suggestedLines } from './service-lines.ts';
 
 export interface Draft {
   readonly text: string;
@@ -78,7 +78,7 @@ function unusedByStores(services: readonly DraftService[]): string[] {
 }
 
 /** What the graph itself shows to be doubtful. */
-function review({ services }: InferredCalls, context: DraftContext, notes: Notes): void {
+function review({ services, suggested }: InferredCalls, context: DraftContext, notes: Notes): void {
   const { warnings, gaps } = notes;
   const namesOf = (some: readonly DraftService[]): string => listed(some.map(({ name }) => name));
   warnings.unshift(...services.flatMap(({ workload }) => workload.merged ?? []));
@@ -97,6 +97,10 @@ function review({ services }: InferredCalls, context: DraftContext, notes: Notes
   if (proxies.length > 0)
     warnings.push(
       `the timeouts, retries and checks of these proxies are not used, as a product needs one pool of its own: ${namesOf(proxies)}`,
+    );
+  if (suggested.length > 0)
+    warnings.push(
+      `these outside hosts may only be links, so the draft has them as comments (--keep adds one): ${namesOf(suggested)}`,
     );
   const shared = services.filter(({ consumers }) => consumers.length > 1);
   if (shared.length > 0)
@@ -161,10 +165,10 @@ export function writeDraft(system: ImportedSystem, source: string, choices: Impo
       ]),
       ...controlPlaneLines(system),
     ],
-    section(
-      'services',
-      services.flatMap((service) => serviceLines(service, context)),
-    ),
+    section('services', [
+      ...services.flatMap((service) => serviceLines(service, context)),
+      ...graph.suggested.flatMap((service) => suggestedLines(service, context)),
+    ]),
     section('clients', system.recorded?.clientLines(graph.nameOf) ?? clientLines(entries, context.load)),
     faultLines(system),
     maintenanceLines(system, reached, ignored),
