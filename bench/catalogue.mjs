@@ -87,6 +87,10 @@ export const CATALOGUE = {
       file: 'bench/findings/main.ts',
       summary: 'the answers of generated comparisons against planted effects, known gaps and Erlang’s formulas',
     },
+    settling: {
+      file: 'bench/settling/main.ts',
+      summary: 'the warning about unsettled queues against textbook queues with known means',
+    },
     combinations: {
       file: 'bench/combinations/main.ts',
       summary: 'properties of generated whole scenarios',

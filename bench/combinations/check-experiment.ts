@@ -41,6 +41,7 @@ import { hasOneSource } from './properties/one-source.ts';
 import { picturesAgree, showsNothingEarly } from './properties/pictures.ts';
 import { runEqualsCompare } from './properties/same-values.ts';
 import { namesItsSettings } from './properties/setting-causes.ts';
+import { advisesSoundWarmup, hasSettled } from './properties/settling.ts';
 import { inOtherSpelling } from './properties/spelling.ts';
 import { meetsItsFate } from './properties/tolerance.ts';
 import { answersWorstHarm } from './properties/worst-harm.ts';
@@ -57,9 +58,9 @@ export interface Verdict {
 
 type Property = (outcome: Outcome, experiment: Experiment) => Finding[];
 
-/** In addition to `wellFormed`, `consistent`, `attributed`, `withinBandwidth`, `picturesAgree`, `answersWorstHarm`, `goalsAgree`, `printsBack` and `readsOtherSpellings`, which always hold. */
+/** In addition to `wellFormed`, `consistent`, `attributed`, `withinBandwidth`, `picturesAgree`, `answersWorstHarm`, `goalsAgree`, `advisesSoundWarmup`, `printsBack` and `readsOtherSpellings`, which always hold. */
 const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
-  healthy: [noViolation, fullyAvailable, drains],
+  healthy: [noViolation, fullyAvailable, drains, hasSettled],
   saturated: [noViolation],
   faults: [noViolation, recovers, drains],
   'planned changes': [noViolation, changesAreHarmless],
@@ -111,6 +112,7 @@ function runAndCheck(experiment: Experiment): Verdict {
       picturesAgree,
       answersWorstHarm,
       goalsAgree,
+      advisesSoundWarmup,
       printsBack,
       readsOtherSpellings,
       ...PROPERTIES[experiment.conditions],

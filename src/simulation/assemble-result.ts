@@ -16,6 +16,9 @@ import { evaluateAll, evaluateMetric, measureOfMetric } from './expectation.ts';
 import { expectationWarnings, staleSampleWarnings } from './expectation-warnings.ts';
 import { probeCoverage } from './probe-coverage.ts';
 import { blindSafeguardsOf, runWarnings } from './run-warnings.ts';
+import { unsettledWarning } from './settling/advice.ts';
+import { sampleQueues } from './settling/sample-queues.ts';
+import { unsettledQueues } from './settling/unsettled-queues.ts';
 import { intervalContext, isOneOff } from './shortcuts/fault-schedule/interval-context.ts';
 import { describeEstimate } from './shortcuts/incidents/summarize/describe-estimate.ts';
 import type { Estimation } from './shortcuts/incidents/summarize/estimation.ts';
@@ -102,10 +105,15 @@ function assemble(
   const runs = finished.map(({ result }) => result);
   const metricFamilies = storedFamilies(summary);
   const learning = learningWarnings(scenario).map(({ message }) => message);
+  const unsettled = unsettledQueues(
+    scenario,
+    runs.map((run) => sampleQueues(scenario, run)),
+  );
   const ofLimits = expectationWarnings(scenario.expect, expectations, summary, runs.length || scenario.runs);
   const warnings = [
     ...(context.warnings ?? []),
     ...learning,
+    ...(unsettled ? [unsettledWarning(unsettled)] : []),
     ...runWarnings(runs),
     ...ofLimits,
     ...staleSampleWarnings(scenario.expect, expectations, summary),
@@ -133,6 +141,7 @@ function assemble(
     },
     interrupted: context.interrupted,
     ...(warnings.length > 0 && { warnings }),
+    ...(unsettled && { unsettled }),
     runs: finished.map(({ result, wallSeconds }) => ({
       seed: result.seed,
       fingerprint: result.fingerprint,

@@ -7,10 +7,13 @@ import type { ReplicaView } from '../engine/verify/invariants/liveness.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { FormattedKind } from '../scenario/service-formats.ts';
 import type { Simulation } from './build-simulation.ts';
+import type { QueueingKind } from './settling/queue-sample.ts';
 
 export interface SimulatedKind extends FormattedKind {
   /** Tells the invariants and the liveness check about the services of this kind. Called once for each run, even without any. */
   checks?(context: CheckContext): KindChecks;
+  /** Absent: results do not check that its queues had settled. */
+  readonly queueing?: QueueingKind;
   /** @deprecated The member of `Simulation` that holds its groups, for released programs. */
   readonly alias?: string;
 }

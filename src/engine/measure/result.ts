@@ -363,6 +363,15 @@ export interface PrecisionOutcome {
   readonly maxRuns: number;
 }
 
+/** Queues that were still filling in the measured period, so that latencies are too low. */
+export interface UnsettledQueues {
+  readonly services: readonly string[];
+  /** The advised warm-up. */
+  readonly warmupSeconds: number;
+  /** The advised duration. Present if the scenario's is so short that a run would end before its slowest requests. */
+  readonly durationSeconds?: number;
+}
+
 export interface Result {
   readonly schema: 1;
   readonly version: string;
@@ -402,6 +411,8 @@ export interface Result {
   readonly defaults?: TestedDefaults;
   /** By service, in cores: the work of the first attempts, as a mean over the runs, if that is more than it can use. */
   readonly coreShortages?: Readonly<Record<string, { readonly offered: number; readonly usable: number }>>;
+  /** `warnings` has it as a sentence. Absent if no such queue was found, and in results of earlier releases. */
+  readonly unsettled?: UnsettledQueues;
   /** The declarations of the sections that plug-ins added to the summary. Absent if there are none. */
   readonly metricFamilies?: readonly MetricFamily[];
   readonly violations: readonly Violation[];

@@ -2,6 +2,7 @@
 
 import type { ChangeRanking, Comparison, Interval, RankedChange } from '../../simulation/compare/comparison.ts';
 import { goalFirst } from '../../simulation/compare/goal/cheapest-changes.ts';
+import { withUnsettled } from '../comparison/marks.ts';
 import { lowerCased } from '../comparison/picture-view.ts';
 import { formatAvailability, formatCount, formatFigure, formatSpread } from '../format.ts';
 import { metricTitle } from '../metric-title.ts';
@@ -107,7 +108,7 @@ export function changeTable(
       formatCostAdded(change),
       ...(hasGains ? [change.gain === null ? '—' : format(change.gain.mean)] : []),
       ...(isBrief ? [] : [change.gain?.ci95?.map(format).join(' to ') ?? '']),
-      verdictOf(change),
+      withUnsettled(verdictOf(change), variants[change.variant]),
       ...(hasAvailability ? [availabilityText(variants[change.variant].means[0])] : []),
       ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),
       ...(hasGoal(ranking) ? [goalCell(ranking, change)] : []),

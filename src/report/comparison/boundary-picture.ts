@@ -16,6 +16,7 @@ import { variantLabel } from './axis-words.ts';
 import { boundaryTitle, edgeOf, lineLabel, valuesMet, valuesWith } from './boundary-words.ts';
 import type { ChartData } from './chart-data.ts';
 import { goalText } from './compared-metric.ts';
+import { UNSETTLED } from './marks.ts';
 import { lowerCased, sentences, variedOf } from './picture-view.ts';
 
 export const FAILING_VALUES = 'Values that fail';
@@ -59,7 +60,9 @@ export function boundaryTable(comparison: Comparison, data: ChartData): TablePic
       variant: line.met ?? line.variants[0],
       label,
       text: valuesMet(comparison, boundaries, line),
-      mark: '',
+      mark: (priced.length > 0 ? priced : line.variants).some((each) => data.variants[each].isUnsettled)
+        ? UNSETTLED
+        : '',
       margin: '',
       emphasis: 'plain',
       cells: cells.map((text) => ({ text: text || '—' })),

@@ -41,6 +41,8 @@ export interface ChartVariant {
   /** That of its choices in every picture, or −1 if they are not among the few that have one. */
   readonly style: number;
   readonly isUnmet: boolean;
+  /** Its queues had not settled. */
+  readonly isUnsettled?: true;
   /** Present if the answer is the boundary of a goal. */
   readonly goal?: GoalVerdict;
   /** What stands for a value that it lacks. */
@@ -194,10 +196,11 @@ export function chartData(comparison: Comparison): ChartData {
       values: axis.values.map((_, i) => ({ text: valueText(axis, i), label: valueLabel(axis, i) })),
       quantity: quantityOfAxis(axis),
     })),
-    variants: variants.map(({ at, runs, failure }, variant) => ({
+    variants: variants.map(({ at, runs, failure, unsettled }, variant) => ({
       at,
       style: styles[variant],
       isUnmet: unmet.has(variant),
+      ...(unsettled && { isUnsettled: true as const }),
       goal: goal?.variants[variant]?.verdict,
       blank: failure ? 'failed' : runs === 0 ? '…' : 'no value',
     })),

@@ -16,11 +16,12 @@ import { comparedMetric, goalText, requirementsText } from './compared-metric.ts
 import { generatedHeadline } from './generated-headline.ts';
 import { variantNames } from './messages.ts';
 import { lowerCased, sentences } from './picture-view.ts';
+import { unsettledText } from './unsettled-words.ts';
 
 /** Whole sentences. */
 export interface ComparisonAnswer {
   readonly headline: string;
-  /** Violations, lost data, contradicted claims and the side effects of the best change. Empty if there is nothing. */
+  /** Violations, lost data, contradicted claims, unsettled queues and the side effects of the best change. Empty if there is nothing. */
   readonly caveat: string;
   /** Labelled lines, such as the goal. */
   readonly details: readonly string[];
@@ -132,6 +133,7 @@ function caveatOf(comparison: Comparison): string {
       ({ text, verdict }) =>
         verdict === 'contradicted' && `The runs contradict the file's claim ${plain(text, TEXT_MAX)}.`,
     ),
+    unsettledText(comparison),
     answersByRank(comparison) ? unrankedText(comparison) : lossWithinGoal(comparison),
     overrated.length > 0 &&
       `${corrected ? 'Overrated' : 'May be overrated'}, because the runs missed rare outages: ${variantNames(comparison, overrated)}${corrected ? ` (really about ${formatAvailability(corrected.mean)})` : ''}.`,

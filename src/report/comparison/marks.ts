@@ -1,5 +1,6 @@
 /** The word that a picture puts beside the value of a variant. */
 
+import type { Variant } from '../../simulation/compare/comparison.ts';
 import type { GoalVerdict } from '../../simulation/compare/goal/goal.ts';
 import { formatAvailability } from '../format.ts';
 import type { PictureEntry } from '../pictures/picture.ts';
@@ -13,13 +14,23 @@ const GOAL_MARKS: Readonly<Record<GoalVerdict, string>> = {
 };
 /** The mark of a percentile that lies among the timeouts. */
 export const TIMEOUTS = 'times out';
+/** The mark of a variant whose queues were still filling. */
+export const UNSETTLED = 'not settled';
+
+/** Empty unless the variant's queues had not settled. A price does not depend on them. */
+export const unsettledMark = (data: ChartData, metric: number, variant: number): string =>
+  data.variants[variant].isUnsettled && data.metrics[metric].unit !== 'money' ? UNSETTLED : '';
+
+/** `verdict` of a change, with the mark of its variant. */
+export const withUnsettled = (verdict: string, { unsettled }: Pick<Variant, 'unsettled'>): string =>
+  unsettled ? `${verdict}, ${UNSETTLED}` : verdict;
 
 /** A value that lacks failure states which the runs missed also gets the one that includes them. */
 export function markOf(data: ChartData, metric: number, variant: number): Pick<PictureEntry, 'mark' | 'emphasis'> {
   const { mark, emphasis } = verdictMark(data, metric, variant);
   const corrected = data.metrics[metric].means[variant]?.corrected;
   const correction = corrected && `really about ${formatAvailability(corrected.mean)}`;
-  return { mark: [mark, correction].filter(Boolean).join(', '), emphasis };
+  return { mark: [mark, correction, unsettledMark(data, metric, variant)].filter(Boolean).join(', '), emphasis };
 }
 
 export function verdictMark(data: ChartData, metric: number, variant: number): Pick<PictureEntry, 'mark' | 'emphasis'> {

@@ -6,7 +6,7 @@ import type { LinePicture, MeanRange, PictureLine, PicturePanel, PicturePoint, Q
 import { SERIES_COLOURS } from '../pictures/series-style.ts';
 import type { ChartData, ChartMetric } from './chart-data.ts';
 import { columnFormat } from './column-format.ts';
-import { markOf, verdictMark } from './marks.ts';
+import { markOf, unsettledMark, verdictMark } from './marks.ts';
 import {
   type Arrangement,
   arrange,
@@ -88,7 +88,7 @@ export function sweepPicture(data: ChartData, view: PictureView, across?: ChartM
     if (!across && data.goal?.edges.includes(variant))
       return data.axes[data.goal.axis].values[data.variants[variant].at[data.goal.axis]].text;
     const isMarked = isUnmet || means[variant]?.corrected || (!across && (goal ? goal === 'undecided' : axis.isChoice));
-    return isMarked ? markOf(data, view.metric, variant).mark : '';
+    return isMarked ? markOf(data, view.metric, variant).mark : unsettledMark(data, view.metric, variant);
   };
   const pointOf = (variant: number, later: readonly number[]): PicturePoint => {
     const value = drawnOf(variant);

@@ -6,6 +6,7 @@ import { furtherDifferences } from '../../simulation/compare/findings/telling-me
 import { type Html, html, renderTable } from '../html/html.ts';
 import { axisName } from './axis-words.ts';
 import { comparedMetric } from './compared-metric.ts';
+import { UNSETTLED } from './marks.ts';
 import { valueText } from './value-words.ts';
 
 const ROWS_MAX = 500;
@@ -23,19 +24,22 @@ export function valuesTable(comparison: Comparison): Html {
       info.asked || differing.includes(index) ? [{ ...comparedMetric(comparison, index), index }] : [],
     )
     .slice(0, COLUMNS_MAX);
-  const rows = variants.slice(0, ROWS_MAX).map(({ at, means }) => [
+  const hasUnsettled = variants.some(({ unsettled }) => unsettled);
+  const rows = variants.slice(0, ROWS_MAX).map(({ at, means, unsettled }) => [
     ...live.map((axis) => valueText(axes[axis], at[axis])),
     ...asked.map(({ format, index }) => {
       const figure = means[index];
       if (figure === null) return 'none';
       return `${format.mean(figure)} ${format.margin(figure)}`.trimEnd();
     }),
+    ...(hasUnsettled ? [unsettled ? UNSETTLED : ''] : []),
   ]);
   const cut = rows.length < variants.length;
   const table = html`<div class="values">${cut && html`<p>The first ${rows.length} of ${variants.length} variants.</p>`}${renderTable(
     [
       ...live.map((axis) => ({ title: axisName(axes[axis]) })),
       ...asked.map(({ title }) => ({ title, kind: 'number' as const })),
+      ...(hasUnsettled ? [{ title: 'Queues' }] : []),
     ],
     rows,
   )}</div>`;

@@ -7,6 +7,7 @@ import type { Pool } from './install-pool.ts';
 import { poolKind, poolsOf } from './kind.ts';
 import { poolDefaults } from './limiting-defaults.ts';
 import type { PoolSummary, RunPool } from './measure/pool-result.ts';
+import { poolQueueing } from './measure/sample-queues.ts';
 import type { PoolSpec } from './pool.ts';
 import { poolRemedies } from './remedies.ts';
 import { poolReport } from './report/report.ts';
@@ -46,6 +47,7 @@ export const pool: Kind = {
   report: poolReport,
   hunt: { space: cacheSpace },
   checks: ({ built }) => ({ flows: () => poolsOf(built()?.services ?? new Map()).flatMap((pool) => pool.flows()) }),
+  queueing: poolQueueing,
   invariants: [flowConservation, littlesLaw, cacheCoherence],
   alias: 'pools',
 };

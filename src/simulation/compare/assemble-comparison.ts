@@ -15,10 +15,12 @@ import { assumptionsOf } from '../assumptions.ts';
 import type { DefaultsEvidence } from '../defaults/evidence.ts';
 import { lostDataAmong } from '../harms-in-order.ts';
 import type { WarnedRun } from '../run-warnings.ts';
+import type { SampledQueues } from '../settling/sample-queues.ts';
+import { unsettledQueues } from '../settling/unsettled-queues.ts';
 import { isOneOff } from '../shortcuts/fault-schedule/interval-context.ts';
 import { availabilitiesOf, type EstimateOfMetric, rareFaultsIn, stepOf } from './availability-intervals.ts';
 import { describeAxes } from './axes.ts';
-import type { Comparison, MetricInfo, UntilOutcome } from './comparison.ts';
+import type { Comparison, MetricInfo, UntilOutcome, Variant } from './comparison.ts';
 import { defaultMetricsAmong } from './findings/default-metrics.ts';
 import { metricIndex } from './findings/findings.ts';
 import { tellingMetric } from './findings/telling-metric.ts';
@@ -57,6 +59,8 @@ export interface ComparedRun extends CombinableRun, Omit<WarnedRun, 'rareEvents'
   readonly events?: number;
   /** Absent in a comparison by incidents. */
   readonly defaults?: DefaultsEvidence;
+  /** Absent unless the scenario has queues with a steady state. */
+  readonly queues?: SampledQueues;
 }
 
 export interface ComparisonContext
@@ -224,6 +228,7 @@ function compareVariants(
       runs: table[variant].filter((run) => run !== undefined).length,
       means: means[variant],
       ...(disqualified.has(variant) && { disqualified: true as const }),
+      ...unsettledOf(scenarios?.[variant], table[variant]),
     })),
     metrics,
     ...(context.metrics.length === 0 && { hasDefaultMetrics: true }),
@@ -258,6 +263,12 @@ function compareVariants(
           ),
         }),
   };
+}
+
+function unsettledOf(scenario: Scenario | undefined, runs: RunTable[number]): Pick<Variant, 'unsettled'> {
+  const samples = runs.map((run) => run?.queues);
+  const unsettled = scenario && unsettledQueues(scenario, samples);
+  return unsettled ? { unsettled } : {};
 }
 
 function judgedGoal(

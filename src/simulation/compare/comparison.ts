@@ -7,7 +7,13 @@ import type { Attribution } from '../../engine/measure/causes/attribution.ts';
 import type { LossMeasure, MeasuredCauses } from '../../engine/measure/causes/measured-causes.ts';
 import type { ChosenMethod } from '../../engine/measure/estimate-result.ts';
 import type { MetricMeaning } from '../../engine/measure/metric-meaning.ts';
-import type { AvailabilityEstimate, CombinedValue, ScenarioText, TestedDefaults } from '../../engine/measure/result.ts';
+import type {
+  AvailabilityEstimate,
+  CombinedValue,
+  ScenarioText,
+  TestedDefaults,
+  UnsettledQueues,
+} from '../../engine/measure/result.ts';
 import type { AxisRole, CompareSpec } from '../../scenario/compare-spec.ts';
 import type { ComparisonGoal, GoalVerdict } from './goal/goal.ts';
 import type { Pooling } from './pooling/seed-values.ts';
@@ -231,6 +237,8 @@ export interface Variant {
   readonly neverAnswered?: string;
   /** It misses an expectation that another variant meets, and so ranks below that one. See `CompareSpec.disqualify`. */
   readonly disqualified?: true;
+  /** As in a result. */
+  readonly unsettled?: UnsettledQueues;
 }
 
 /**

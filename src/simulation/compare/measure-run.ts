@@ -6,6 +6,7 @@ import { summarize } from '../../engine/measure/summarize.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { defaultsEvidenceOf } from '../defaults/evidence.ts';
 import { type RunOptions, runScenario } from '../run-scenario.ts';
+import { sampleQueues } from '../settling/sample-queues.ts';
 import { intervalContext } from '../shortcuts/fault-schedule/interval-context.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
 import { partsOfRun } from './pooling/variant-values.ts';
@@ -45,6 +46,7 @@ export function measureRun(
   const failure = diagnoses ? result.finalState?.failure : undefined;
   const headline = scenario.clients.every(({ kind }) => kind === 'probe') ? 'time' : 'requests';
   const atSetTimes = intervalContext(scenario).setTimeLoss?.(result);
+  const queues = sampleQueues(scenario, result);
   return {
     metrics: runMetrics(result, summary),
     parts: partsOfRun(result, summary),
@@ -65,6 +67,7 @@ export function measureRun(
     ...(result.untouchedFaults && { untouchedFaults: result.untouchedFaults }),
     ...(result.blindSafeguards && { blindSafeguards: result.blindSafeguards }),
     ...(result.neverAnswered && { neverAnswered: result.neverAnswered }),
+    ...(queues && { queues }),
     ...(isExamined && { examined: examineHarms(result, summary, scenario) }),
     profile: profileOf?.(result),
   };

@@ -83,6 +83,10 @@ const INTERVAL = record({
   openTail: optional(record({ low: number, reason: oneOf('few-runs', 'rare-fault') })),
 });
 
+const UNSETTLED = optional(
+  record({ services: list(text, 'some'), warmupSeconds: number, durationSeconds: optional(number) }),
+);
+
 const SPAN = { startSeconds: number, endSeconds: number };
 const RESOURCE = { resource: text, to: optional(text), of: optional(text) };
 const SPREAD = record({
@@ -126,6 +130,7 @@ const RESULT = record({
   interrupted: flag,
   warnings: optional(list(text)),
   defaults: optional(DEFAULTS),
+  unsettled: UNSETTLED,
   runs: list(
     record({ seed: number, fingerprint: text, virtualSeconds: number, events: number, incidents: list(object) }),
   ),
@@ -255,7 +260,10 @@ export function comparisonDamage(stored: unknown): string | undefined {
     expectations: optional(
       list(record({ expression: text, missedBy: list(variant), requirement: optional(requirement) })),
     ),
-    variants: list(record({ name: text, at, runs: number, means: list(orNull(INTERVAL), metrics.length) }), count),
+    variants: list(
+      record({ name: text, at, runs: number, unsettled: UNSETTLED, means: list(orNull(INTERVAL), metrics.length) }),
+      count,
+    ),
     values: list(list(list(orNull(number), metrics.length), seeds.length), count),
     pooling: optional(byName(list(pooling, count))),
     rankings: list(ranking),
