@@ -10,18 +10,20 @@ import { callsTo, type WrittenCall } from '../compare/remedies/calls.ts';
 import type { FileContext, LimitingDefault } from './limiting-default.ts';
 
 /** The calls that the client or the service of this name makes. */
-function callsOf(name: string, context: FileContext): Pick<WrittenCall, 'path' | 'policy'>[] {
+function callsOf(name: string, context: FileContext): Omit<WrittenCall, 'caller'>[] {
   const { clients, services } = context.scenario;
   const ofClients = clients
     .filter((client) => client.name === name && client.kind !== 'probe')
-    .map((policy) => ({ path: `clients.${name}`, policy }));
+    .map((policy) => ({ path: `clients.${name}`, policy, deadline: Infinity }));
   const policies = services.filter((spec) => spec.name === name).flatMap(dependenciesOf);
   const ofService = [...new Set(policies.map(({ target }) => target))]
     .flatMap((target) => callsTo(target, context))
     .filter(({ caller }) => caller?.name === name);
   // A cache has the keys of its only call among its own.
   const inline =
-    ofService.length === 0 ? policies.slice(0, 1).map((policy) => ({ path: `services.${name}`, policy })) : [];
+    ofService.length === 0
+      ? policies.slice(0, 1).map((policy) => ({ path: `services.${name}`, policy, deadline: Infinity }))
+      : [];
   return [...ofClients, ...ofService, ...inline];
 }
 
@@ -43,10 +45,13 @@ export const callerDefaults: readonly LimitingDefault[] = [
     mildAlternative: '60s',
     counts: timeoutsByCaller,
     keys: (caller, context) =>
-      callsOf(caller, context).map(({ path, policy }) => ({
-        path: `${path}.timeout`,
-        value: printQuantity('duration', policy.timeout),
-      })),
+      callsOf(caller, context)
+        // A call with a longer timeout than its request has ends at the deadline of that request.
+        .filter(({ policy, deadline }) => policy.timeout <= deadline)
+        .map(({ path, policy }) => ({
+          path: `${path}.timeout`,
+          value: printQuantity('duration', policy.timeout),
+        })),
   },
   {
     name: 'retry budget',
