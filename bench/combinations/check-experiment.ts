@@ -31,6 +31,7 @@ import { changesAreHarmless, fullyAvailable, noViolation, recovers, releaseIsBla
 import { agreesWithClients } from './properties/client-view.ts';
 import { consistent, wellFormed } from './properties/consistency.ts';
 import { blamesWhatMatters } from './properties/counterfactual.ts';
+import { namesItsDefaults } from './properties/deciding-defaults.ts';
 import { type Metrics, sameMetrics } from './properties/equivalence.ts';
 import { type Finding, unless } from './properties/finding.ts';
 import { goalsAgree } from './properties/goals.ts';
@@ -68,7 +69,7 @@ const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   'one source': [blamesItsOnlySource],
   'several faults': [blamesItsCauses, drawsNothingEarly],
   'several sources': [findsItsCauses],
-  settings: [namesItsSettings],
+  settings: [namesItsSettings, namesItsDefaults],
   'lost data': [recoversFromBackups],
   anything: [],
   'several seeds': [({ scenario }, { seed }) => runEqualsCompare(scenario, [seed, seed + 1, seed + 2])],

@@ -96,7 +96,9 @@ function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number, hasO
     scaling: {
       min: fewest,
       max: hasOwnNodes ? nodes.length : undefined,
-      pools: [{ name: 'on-demand', nodes, provisioning: '10s' }],
+      ...(nodes.length % 2 === 0
+        ? { provisioning: '10s' }
+        : { pools: [{ name: 'on-demand', nodes, provisioning: '10s' }] }),
     },
   };
 }

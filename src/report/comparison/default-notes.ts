@@ -6,7 +6,6 @@ import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { changesLeaders } from '../../simulation/defaults/judge-defaults.ts';
 import { listOf } from '../findings/cause-messages.ts';
 import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
-import type { IntervalNote } from '../interval-messages.ts';
 import { choiceName, conditionAxes, titleOf } from './answer-words.ts';
 import { lowerCased } from './picture-view.ts';
 
@@ -34,10 +33,11 @@ function leadersSentence(comparison: Comparison, leaders: RepeatedLeaders): stri
   return `The winner changes: the best ${after.length > 1 ? 'are' : 'is'} then ${named(after)}${former} ${evidence}.`;
 }
 
-export const defaultNotes = (comparison: Comparison): IntervalNote[] =>
+/** They stand directly below the answer. */
+export const defaultNotes = (comparison: Comparison): string[] =>
   (comparison.defaults?.deciding ?? []).map((deciding) => {
     const { variant, leaders } = deciding;
     const name = variant === undefined ? undefined : choiceName(comparison, variant, variedAxes(comparison.axes));
     const row = `${DEFAULT_LABEL} ${decidingText(deciding, name)}.`;
-    return { text: leaders === undefined ? row : `${row} ${leadersSentence(comparison, leaders)}`, isWarning: true };
+    return leaders === undefined ? row : `${row} ${leadersSentence(comparison, leaders)}`;
   });

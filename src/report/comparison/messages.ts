@@ -28,7 +28,6 @@ import { type IntervalNote, WHY_OPEN, withheldSentences } from '../interval-mess
 import { choiceName, marginText } from './answer-words.ts';
 import { quoted, titleOfMetric, variantLabel } from './axis-words.ts';
 import { comparedMetric, goalText } from './compared-metric.ts';
-import { defaultNotes } from './default-notes.ts';
 
 /** `4 variants, 3 seeds each`; after an interruption `4 variants, 2 to 3 seeds each`. */
 export function countVariants({ variants, method }: Pick<Comparison, 'variants' | 'method'>): string {
@@ -198,7 +197,6 @@ const claimNotes = (comparison: Comparison): IntervalNote[] =>
 /** What belongs next to the answer. */
 export const answerNotes = (comparison: Comparison): IntervalNote[] => [
   ...assumptionSentences(comparison.scenario.assumptions, "the baseline's").map((text) => ({ text, isWarning: true })),
-  ...defaultNotes(comparison),
   ...claimNotes(comparison),
   ...expectationNotes(comparison),
   ...goalNotes(comparison),

@@ -15,6 +15,7 @@ import { type ChartData, chartData } from './chart-data.ts';
 import { type MetricPlot, metricPlots } from './comparison-charts.ts';
 import { comparisonPictures, namedByMetric } from './comparison-pictures.ts';
 import { COMPARISON_STYLE } from './comparison-style.ts';
+import { defaultNotes } from './default-notes.ts';
 import { differencesPicture } from './differences-picture.ts';
 import { answerOf, unfinishedText } from './headline.ts';
 import {
@@ -120,7 +121,7 @@ ${isBrief(comparison) && html`<p class="setting">${holdNumbers(comparison.scenar
 <p class="answer">${holdNumbers(headline)}</p>
 ${(comparison.remedies ? [details.join(' ')] : details).map((text) => text !== '' && html`<p class="details">${holdNumbers(text)}</p>`)}
 ${caveat !== '' && html`<p class="catch">${holdNumbers(caveat)}</p>`}
-${comparison.interrupted && html`<p class="bad">${unfinishedText(comparison)}</p>`}</header>`;
+${defaultNotes(comparison).map((text) => html`<p class="warning">${holdNumbers(text)}</p>`)}${comparison.interrupted && html`<p class="bad">${unfinishedText(comparison)}</p>`}</header>`;
 }
 
 export function methodNotes(comparison: Comparison): Html {

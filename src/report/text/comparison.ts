@@ -4,6 +4,7 @@ import { findMetric } from '../../engine/measure/metric-families.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { baselineSentence, changeTable, methodNote, verdictOf } from '../changes/change-rows.ts';
 import { losesData } from '../comparison/answer-words.ts';
+import { defaultNotes } from '../comparison/default-notes.ts';
 import { answerOf, unfinishedText } from '../comparison/headline.ts';
 import {
   answerNotes,
@@ -52,7 +53,13 @@ export function renderComparison(comparison: Comparison, { color, width, isBrief
       ...[...details, ...(ranking && !remedies ? [baselineSentence(ranking, comparison)] : [])].flatMap((text) =>
         wrap(text, width),
       ),
-      ...painted('yellow', caveat, comparison.isRough ? unfinishedText(comparison) : '', ...warnings),
+      ...painted(
+        'yellow',
+        caveat,
+        ...defaultNotes(comparison),
+        comparison.isRough ? unfinishedText(comparison) : '',
+        ...warnings,
+      ),
     ],
   ];
   const counts =
