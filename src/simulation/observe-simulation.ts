@@ -13,7 +13,7 @@ import { policyFamily, policyMetersOf } from '../engine/measure/policy-metrics.t
 import { keySpaceOf } from '../engine/service-runtime/install-services.ts';
 import { latenessOf, type MonitoringSpec } from '../engine/service-runtime/monitoring/monitoring.ts';
 import { plannedChanges } from '../engine/service-runtime/planned-changes.ts';
-import { hasLatencyTotal, isMovable, kindOf, nodesOf, serviceKinds } from '../engine/service-runtime/registry.ts';
+import { dependenciesOf, hasLatencyTotal, isMovable, kindOf, nodesOf, serviceKinds } from '../engine/service-runtime/registry.ts';
 import { repairActions } from '../engine/service-runtime/repair/actions.ts';
 import type { Service } from '../engine/service-runtime/service.ts';
 import { groupsOf } from '../engine/service-runtime/service.ts';
@@ -33,6 +33,16 @@ function observedProbe({ scenario, services, cluster }: Simulation, client: Clie
   const count = kindOf(spec).callable?.shards?.(spec) ?? 1;
   const shards = count > 1 ? count : undefined;
   return { every, timeout, shards, sweep: keySpaceOf(scenario, target).sweep, ...shortagesOf(service, cluster) };
+}
+
+/** The service, and those that it calls without a timeout, directly or through others. */
+function untimedPath({ services }: Simulation['scenario'], target: string): string[] {
+  const reached = new Set([target]);
+  for (const name of reached) {
+    const calls = services.flatMap((spec) => (spec.name === name ? dependenciesOf(spec) : []));
+    for (const call of calls) if (call.timeout === Infinity) reached.add(call.target);
+  }
+  return [...reached];
 }
 
 const observedAlerts = (monitoring: MonitoringSpec): ObservedAlerts => ({
@@ -136,7 +146,7 @@ export function observeSimulation(
       zones: client.zones,
       users: client.users,
       hasTotal: hasLatencyTotal(client, scenario.services),
-      hasNoTimeout: client.timeout === Infinity,
+      waitsForEverOn: client.timeout === Infinity ? untimedPath(scenario, client.target) : undefined,
       probe: observedProbe(simulation, client),
     })),
     start,

@@ -90,6 +90,17 @@ describe('a request that never ends', () => {
     expect(new Set(lostRequests?.map(({ source }) => source))).toEqual(new Set(['crash of web-1']));
   });
 
+  it('is blamed on the dependency that hangs', () => {
+    const { lostRequests } = runText(`
+duration: 1min
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 50, calls: [{target: pay, timeout: none}]}
+  pay: {kind: external, latency: 20ms, duringOutage: timeout, outages: [{at: 20.5s, for: 5s}]}
+clients: {users: {target: web, arrivals: {constant: 1/s}, timeout: none}}
+`);
+    expect(lostRequests).toMatchObject([{ service: 'pay', source: 'outage of pay', count: 5 }]);
+  });
+
   it('costs few events while heartbeats go on', () => {
     let events = (): number => 0;
     const run = runText(store('{pause: n1, at: 30s}, {pause: n2, at: 30s}'), 1, {

@@ -10,8 +10,8 @@ export interface ObservedClient {
   readonly users: number;
   /** Its operations together also have the latency `call`. */
   readonly hasTotal?: boolean;
-  /** Its requests may never end. */
-  readonly hasNoTimeout?: boolean;
+  /** Present if it has no timeout: the services at which its requests can get stuck, its target first. */
+  readonly waitsForEverOn?: readonly string[] | undefined;
   readonly probe?: ObservedProbe;
 }
 

@@ -19,7 +19,7 @@ export function watchOpenRequests(
   clients: readonly ObservedClient[],
   period: Period,
 ): () => OpenRequests[] {
-  const untimed = new Set(clients.flatMap(({ name, hasNoTimeout }) => (hasNoTimeout ? name : [])));
+  const untimed = new Set(clients.flatMap(({ name, waitsForEverOn }) => (waitsForEverOn ? name : [])));
   if (untimed.size === 0) return () => [];
   const open = new Map<Caller, Map<Micros, number>>();
   const bySubject = trace.operations.bySubject((caller) =>

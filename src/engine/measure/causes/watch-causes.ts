@@ -137,11 +137,25 @@ const isExplained = ({ f }: Caller, { keepsReplicas }: CallFailure, { source }: 
 /** A request that never ends was most likely lost this soon after it was made. */
 const LOST_WITHIN: Micros = 5 * SECOND;
 
-/** Without a fault at its start, the request has met a later one, as one in a long queue does. */
-function blameOfOpen(attribution: FailureAttribution, { caller, madeAt }: OpenRequests, { end }: Period): Blame {
-  const failure = { service: caller.service, symptom: 'no-answer', caller: caller.node, since: madeAt } as const;
-  const early = attribution.attribute({ ...failure, until: Math.min(madeAt + LOST_WITHIN, end), timedOut: true });
-  return early.source === undefined ? attribution.attribute({ ...failure, until: end, timedOut: true }) : early;
+/**
+ * The request has left no evidence, so the first of `services` that had a fault at its start is blamed. Without one, it has met a later
+ * fault, as a request in a long queue does.
+ */
+function blameOfOpen(
+  attribution: FailureAttribution,
+  { caller, madeAt }: OpenRequests,
+  services: readonly string[],
+  { end }: Period,
+): Blame {
+  const blameOn = (service: string, until: Micros): Blame =>
+    attribution.attribute({ service, symptom: 'no-answer', caller: caller.node, since: madeAt, until, timedOut: true });
+  for (const until of [Math.min(madeAt + LOST_WITHIN, end), end]) {
+    for (const service of [caller.service, ...services.slice(1)]) {
+      const blame = blameOn(service, until);
+      if (blame.source !== undefined) return blame;
+    }
+  }
+  return blameOn(caller.service, end);
 }
 
 /** To be called after the health logs have subscribed to the trace. */
@@ -220,7 +234,8 @@ export function watchCauses(
       trace.operations.flush();
       const blamed = new Map<string, number>();
       for (const open of openRequests()) {
-        const blame = blameOfOpen(attribution, open, period);
+        const path = clients.find(({ name }) => name === open.caller.client)?.waitsForEverOn ?? [];
+        const blame = blameOfOpen(attribution, open, path, period);
         lost.add(blame, open.madeAt, period.end, open.count);
         watcher?.(blame, open.madeAt, open.count);
         blamed.set(open.caller.service, (blamed.get(open.caller.service) ?? 0) + open.count);
