@@ -417,6 +417,10 @@ export const messages = {
       expected: key === 'value' ? 'a write, a cas or an append' : 'a cas',
     }),
   oneZoneOnly: () => say('conflict', 'a scripted client has one machine', { expected: 'one zone' }),
+  notATimeout: (written: string) =>
+    say('bad-quantity', `${quote(written)} is not a timeout`, {
+      expected: 'a duration above 0, or none to wait for ever',
+    }),
   probeWithoutTimeout: () =>
     say('conflict', 'a probe needs a timeout: the service counts as down while probes get no answer within it', {
       expected: 'a duration such as 1s',

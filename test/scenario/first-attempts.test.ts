@@ -62,6 +62,7 @@ it.each([
   [{ clients: '{users: {target: db, concurrency: 2, reads: 70%}}' }, [/\{read: 70%, write: 30%\}/]],
   [{ clients: '{users: {target: db, concurrency: 2, retries: {maxAttempts: 3}}}' }, [/"retry/, /"attempts"/]],
   [{ clients: '{users: {target: db, concurrency: 2, think: exp(1s)}}' }, [/\{exponential: 40ms\}/]],
+  [{ clients: '{users: {target: db, concurrency: 2, timeout: never}}' }, [/none to wait for ever/]],
   [{ expect: '[error rate < 0.1%]' }, [/availability.requests > 99.9%/]],
   [{ expect: '[uptime >= 99%]' }, [/availability.requests >= 99%/]],
   [{ expect: '[no stale reads]' }, [/stores.db.staleReads == 0/]],

@@ -13,6 +13,7 @@ import { choice, trueOrFalse } from '../decode/scalars.ts';
 import { asChoice, knownAs, titled, tunable } from '../decode/setting.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { persistentConnectionsField, sharedConnectionField } from './connection-shapes.ts';
 
@@ -138,10 +139,18 @@ export const retryShape: Shape<RetryDraft> = {
     node.type === 'scalar' && node.text === 'off' ? { attempts: 1 } : policyOrNone.decode(node, reporter),
 };
 
+/** Other tools switch a timeout off with these. */
+const MEANS_NO_TIMEOUT = /^(off|no|false|never|disabled?|inf|infinite|infinity|forever)$/i;
+const timeoutOrNone = unlimitedOr('duration', { above: 0 });
+
 /** The timeout of a whole call. `none` is Infinity. */
 export const callTimeoutShape: Shape<number> = {
-  ...unlimitedOr('duration', { above: 0 }),
+  ...timeoutOrNone,
   what: `${positive.what} or "none"`,
+  decode: (node, reporter) =>
+    node.type === 'scalar' && MEANS_NO_TIMEOUT.test(node.text)
+      ? reporter.report(node, commonMessages.notATimeout(node.text))
+      : timeoutOrNone.decode(node, reporter),
   print: (timeout: number) => (timeout === Infinity ? 'none' : printQuantity('duration', timeout)),
 };
 

@@ -50,7 +50,7 @@ export const callerDefaults: readonly LimitingDefault[] = [
         .filter(({ policy, deadline }) => policy.timeout <= deadline)
         .map(({ path, policy }) => ({
           path: `${path}.timeout`,
-          value: printQuantity('duration', policy.timeout),
+          value: policy.timeout === Infinity ? 'none' : printQuantity('duration', policy.timeout),
         })),
   },
   {
