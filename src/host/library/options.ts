@@ -56,7 +56,7 @@ export interface CommonCallOptions {
 export interface RunCallOptions extends CommonCallOptions {
   /** A limit of wall-clock time, such as `'2min'`. The call then returns the best answer so far, marked by `interrupted` or `rough`, and rejects if there is none. */
   readonly time?: string;
-  /** The most work for finding the causes of losses, in times that of the runs. 0 makes no experiment. Default: 1. */
+  /** The most work for finding the causes of losses and the deciding defaults, in times that of the runs. 0 makes no experiment. Default: 1. */
   readonly causeBudget?: number;
   /** The failure cycles that each run adds by importance sampling. Default: the scenario's. */
   readonly rareEvents?: number;

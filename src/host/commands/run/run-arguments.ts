@@ -60,7 +60,7 @@ export const RUN_OPTIONS = {
   'cause-budget': {
     string: true,
     describe:
-      'A factor for the work of the experiments that find the sources and settings behind losses. 0 makes none [1]',
+      'A factor for the work of the experiments that find the sources and settings behind losses, and the deciding defaults. 0 makes none [1]',
   },
   jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
   out: { string: true, describe: 'Output folder [reports/<file name>]' },
