@@ -1,7 +1,7 @@
 /** The metrics that registered algorithms declare, and the checks of declarations and of recorded values. */
 
 import { addToRegistry, checkMembers, type RegisteredKind, whileInRegistry } from '../core/add-to-registry.ts';
-import type { Parameter, ParameterValue } from '../core/parameters.ts';
+import type { Parameter, Parameters, ParameterValue } from '../core/parameters.ts';
 import type { MeteredAlgorithm, PolicyMetric, RecordMetric } from './own-metrics.ts';
 
 let metrics: ReadonlyMap<string, PolicyMetric> = new Map();
@@ -26,7 +26,8 @@ const limiting = new Map<string, LimitingOption>();
 export const limitingOptions = (): LimitingOption[] => [...limiting.values()];
 
 /** Throws a TypeError that says what is wrong with a declaration. */
-function limitingOptionsOf({ name: algorithm, options, metrics: declared = {} }: MeteredAlgorithm): LimitingOption[] {
+function limitingOptionsOf(entry: MeteredAlgorithm & { readonly options?: Parameters }): LimitingOption[] {
+  const { name: algorithm, options, metrics: declared = {} } = entry;
   return Object.entries(options ?? {}).flatMap(([option, parameter]) => {
     if (parameter?.limits === undefined) return [];
     const { counter: metric, alternative } = parameter.limits ?? {};

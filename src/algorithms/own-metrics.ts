@@ -3,8 +3,6 @@
  * the algorithm balances, scales, replicates or queues for, or the caller whose retries or hedges it decides.
  */
 
-import type { Parameters } from '../core/parameters.ts';
-
 export interface PolicyMetric {
   /** What reports call it. */
   readonly title: string;
@@ -20,8 +18,6 @@ export interface MeteredAlgorithm {
   readonly name: string;
   /** By name, in camel case. Algorithms that use the same name must agree in `measures`, `unit` and `better`. Absent: none. */
   readonly metrics?: Readonly<Record<string, PolicyMetric>>;
-  /** Those that declare `limits` name one of the metrics. */
-  readonly options?: Parameters;
 }
 
 /** Records one value of a metric. Throws a RangeError if the algorithm has not declared the metric, or if the value is not finite. */

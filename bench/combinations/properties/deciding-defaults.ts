@@ -3,10 +3,10 @@
 import type { DecidingDefault, RunResult } from '../../../src/engine/measure/result.ts';
 import { type Override, parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runExperiment } from '../../../src/simulation/causes/run-experiment.ts';
+import { DefaultTrials, resultOfTrial } from '../../../src/simulation/compare/defaults/default-trials.ts';
+import { judgeDefaults } from '../../../src/simulation/compare/defaults/judge-defaults.ts';
 import type { RemedySubject } from '../../../src/simulation/compare/remedies/subject.ts';
-import { DefaultTrials, resultOfTrial } from '../../../src/simulation/defaults/default-trials.ts';
 import { defaultsEvidenceOf } from '../../../src/simulation/defaults/evidence.ts';
-import { judgeDefaults } from '../../../src/simulation/defaults/judge-defaults.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import type { Experiment } from '../generate/experiments.ts';
 import type { Outcome } from '../simulate.ts';

@@ -5,7 +5,7 @@ export interface RunAnswer {
   /** Absent for incidents, whose `lost` is the mean of one incident. */
   readonly requests?: number;
   readonly lost: number;
-  /** In seconds, of the successful requests. Absent without any, and for incidents. */
+  /** These two cover the successful requests, in seconds. Absent without any, and for incidents. */
   readonly meanLatency?: number;
   readonly medianLatency?: number;
 }

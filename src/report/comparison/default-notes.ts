@@ -3,7 +3,7 @@
 import type { RepeatedLeaders } from '../../engine/measure/defaults-result.ts';
 import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
-import { changesLeaders } from '../../simulation/defaults/judge-defaults.ts';
+import { changesLeaders } from '../../simulation/compare/defaults/judge-defaults.ts';
 import { listOf } from '../findings/cause-messages.ts';
 import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
 import { choiceName, conditionAxes, titleOf } from './answer-words.ts';

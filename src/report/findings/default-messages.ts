@@ -7,7 +7,7 @@ import type {
   RunAnswer,
   TestedDefaults,
 } from '../../engine/measure/defaults-result.ts';
-import { movesLatency, movesLoss } from '../../simulation/defaults/judge-defaults.ts';
+import { movesLatency, movesLoss } from '../../simulation/compare/defaults/judge-defaults.ts';
 import { formatSeconds } from '../format.ts';
 import type { ReportTable } from '../table.ts';
 import { digits, roughCount, roughPercent } from './rounding.ts';

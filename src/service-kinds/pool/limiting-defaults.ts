@@ -3,7 +3,8 @@
 import { sum } from '../../engine/measure/aggregate-runs.ts';
 import type { RunResult } from '../../engine/measure/result.ts';
 import { DEFAULTS } from '../../scenario/defaults.ts';
-import type { DefaultKey, FileContext, LimitingDefault } from '../../simulation/defaults/limiting-default.ts';
+import type { DefaultKey, LimitingDefault } from '../../simulation/defaults/limiting-default.ts';
+import type { FileContext } from '../../simulation/written-calls.ts';
 import type { RunPool } from './measure/pool-result.ts';
 import type { PoolSpec } from './pool.ts';
 import { SERVER_COUNTERS } from './server-parts.ts';

@@ -1,6 +1,5 @@
 /** The changes of a pool that `fivenines compare` tries against its losses. */
 
-import { calledBy, callsTo, isBalancer } from '../../simulation/compare/remedies/calls.ts';
 import {
   type CandidateList,
   type ChangeSettings,
@@ -22,6 +21,7 @@ import {
   twiceTheCores,
 } from '../../simulation/compare/remedies/machines.ts';
 import { sized, timesText } from '../../simulation/compare/remedies/sizes.ts';
+import { calledBy, callsTo, isBalancer } from '../../simulation/written-calls.ts';
 import { FAST_CHECKS, routingCandidates, routingPath } from './caller/remedies.ts';
 import type { PoolSpec } from './pool.ts';
 import { readinessCandidates } from './readiness/remedies.ts';

@@ -6,8 +6,8 @@ import { CALL_TIMEOUTS } from '../../engine/service-runtime/calls/downstream-cal
 import { dependenciesOf } from '../../engine/service-runtime/registry.ts';
 import { DEFAULTS } from '../../scenario/defaults.ts';
 import { printQuantity } from '../../scenario/print/print-quantity.ts';
-import { callsTo, type WrittenCall } from '../compare/remedies/calls.ts';
-import type { FileContext, LimitingDefault } from './limiting-default.ts';
+import { callsTo, type FileContext, type WrittenCall } from '../written-calls.ts';
+import type { LimitingDefault } from './limiting-default.ts';
 
 /** The calls that the client or the service of this name makes. */
 function callsOf(name: string, context: FileContext): Omit<WrittenCall, 'caller'>[] {

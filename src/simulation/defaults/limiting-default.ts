@@ -4,16 +4,15 @@
  */
 
 import type { RunResult } from '../../engine/measure/result.ts';
-import type { ChangeSettings, RemedyContext } from '../compare/remedies/candidate.ts';
-
-export type FileContext = Pick<RemedyContext, 'scenario' | 'written'>;
+import type { CompareChange } from '../../scenario/compare-spec.ts';
+import type { FileContext } from '../written-calls.ts';
 
 export interface DefaultKey {
   readonly path: string;
   /** The default, as YAML. The key is used only if the file lacks it, and if writing this value changes nothing. */
   readonly value: string;
   /** How to write a value, if the file has a short form above the key. Default: at `path`. */
-  settings?(value: string): ChangeSettings;
+  settings?(value: string): CompareChange['settings'];
 }
 
 export interface LimitingDefault {

@@ -3,17 +3,17 @@
 import type { ActiveDefault, DecidingDefault, TestedDefaults } from '../../../engine/measure/defaults-result.ts';
 import { assembleComparison, type ComparedRun } from '../../../simulation/compare/assemble-comparison.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
-import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
-import type { CountedVariant } from '../../../simulation/defaults/choose-defaults.ts';
+import type { CountedVariant } from '../../../simulation/compare/defaults/choose-defaults.ts';
 import {
   type CountedRun,
   type DefaultTrial,
   DefaultTrials,
   resultOfTrial,
-} from '../../../simulation/defaults/default-trials.ts';
-import { isTested, judgeDefaults, movesAnswer } from '../../../simulation/defaults/judge-defaults.ts';
-import { compareLeaders, planRepetition } from '../../../simulation/defaults/repeat-comparison.ts';
-import { testSampledDefaults } from '../../../simulation/defaults/sampled-defaults.ts';
+} from '../../../simulation/compare/defaults/default-trials.ts';
+import { isTested, judgeDefaults, movesAnswer } from '../../../simulation/compare/defaults/judge-defaults.ts';
+import { compareLeaders, planRepetition } from '../../../simulation/compare/defaults/repeat-comparison.ts';
+import { testSampledDefaults } from '../../../simulation/compare/defaults/sampled-defaults.ts';
+import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
 import type { Estimation } from '../../../simulation/shortcuts/incidents/summarize/estimation.ts';
 import { compareAll } from '../../campaigns/compare/compare-all.ts';
 import { followOnWorkers } from '../../campaigns/run/estimate-all.ts';

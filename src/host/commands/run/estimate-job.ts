@@ -2,7 +2,7 @@
 
 import type { ChosenMethod, Result, TestedDefaults } from '../../../engine/measure/result.ts';
 import { assembleEstimate } from '../../../simulation/assemble-result.ts';
-import { testSampledDefaults } from '../../../simulation/defaults/sampled-defaults.ts';
+import { testSampledDefaults } from '../../../simulation/compare/defaults/sampled-defaults.ts';
 import { isObstacle, USUAL_GOAL } from '../../../simulation/shortcuts/incidents/plan-estimates.ts';
 import type { Estimation } from '../../../simulation/shortcuts/incidents/summarize/estimation.ts';
 import { planPictures } from '../../../simulation/shortcuts/incidents/summarize/picture-estimate.ts';

@@ -1,12 +1,12 @@
 /** Adds what needs experiments to the result of a job: the defaults that decide it, and the causes of its losses. */
 
 import type { Result } from '../../../engine/measure/result.ts';
-import { type CauseSearch, searchOfRuns } from '../../../simulation/causes/cause-search.ts';
+import { searchOfRuns } from '../../../simulation/causes/cause-search.ts';
+import { DefaultTrials, resultOfTrial } from '../../../simulation/compare/defaults/default-trials.ts';
+import { judgeDefaults } from '../../../simulation/compare/defaults/judge-defaults.ts';
 import type { InvalidCandidate } from '../../../simulation/compare/remedies/derive-candidates.ts';
 import { suspectSettings } from '../../../simulation/compare/remedies/suspect-settings.ts';
-import { DefaultTrials, resultOfTrial } from '../../../simulation/defaults/default-trials.ts';
 import { defaultsEvidenceOf } from '../../../simulation/defaults/evidence.ts';
-import { judgeDefaults } from '../../../simulation/defaults/judge-defaults.ts';
 import { type ExperimentOptions, runExperiments } from '../../campaigns/run/run-experiments.ts';
 import type { Simulated } from '../../campaigns/run/simulate-all.ts';
 import { currentBuild } from '../parts/command-line.ts';
@@ -31,11 +31,12 @@ export async function withCauses(job: Job, { runs }: Simulated, result: Result):
     .map((run) => ({ seed: run.seed, events: run.events, defaults: defaultsEvidenceOf(run) }));
   const defaults = new DefaultTrials([{ subject, runs: counted }], causeBudget);
   const measure = result.causes?.measure;
-  const search: CauseSearch | undefined =
-    measure &&
-    searchOfRuns(scenario, results, measure, causeBudget, (run) =>
-      suspectSettings(subject, run, measure, result.summary.system?.services, warnOfInvalid),
-    );
+  const search =
+    measure === undefined
+      ? undefined
+      : searchOfRuns(scenario, results, measure, causeBudget, (run) =>
+          suspectSettings(subject, run, measure, result.summary.system?.services, warnOfInvalid),
+        );
   const finished = (): Result => {
     const tested = judgeDefaults(defaults.trials.map(resultOfTrial));
     return {

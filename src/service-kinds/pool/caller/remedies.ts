@@ -5,7 +5,6 @@ import { effectsOf } from '../../../engine/faults/declared-effects.ts';
 import type { FaultKind } from '../../../engine/faults/fault-kind.ts';
 import { faultKinds } from '../../../engine/faults/registry.ts';
 import { dependenciesOf } from '../../../engine/service-runtime/registry.ts';
-import { calledBy, callsTo } from '../../../simulation/compare/remedies/calls.ts';
 import {
   ANY_CAUSE,
   type CandidateList,
@@ -20,6 +19,7 @@ import {
   UNREACHABLE,
   withKeys,
 } from '../../../simulation/compare/remedies/candidate.ts';
+import { calledBy, callsTo } from '../../../simulation/written-calls.ts';
 import type { PoolSpec } from '../pool.ts';
 
 const HASHING = /hash|maglev|rendezvous|sticky/;

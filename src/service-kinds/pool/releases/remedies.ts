@@ -4,7 +4,6 @@ import { createDistribution } from '../../../core/distributions/create-distribut
 import { MINUTE, SECOND } from '../../../core/time.ts';
 import { printTree } from '../../../scenario/print/print-text.ts';
 import type { TreeNode } from '../../../scenario/yaml/tree.ts';
-import { calledBy } from '../../../simulation/compare/remedies/calls.ts';
 import {
   type CandidateList,
   type ChangeSettings,
@@ -17,6 +16,7 @@ import {
   withKeys,
 } from '../../../simulation/compare/remedies/candidate.ts';
 import { ERROR_ANALYSIS } from '../../../simulation/compare/remedies/operation-candidates.ts';
+import { calledBy } from '../../../simulation/written-calls.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isGuided, type ReleaseSpec } from './release.ts';
 

@@ -7,7 +7,7 @@ import { hasPooledHandshakes } from '../../../engine/service-runtime/calls/store
 import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
-import { calledBy, callsTo, isBalancer, type WrittenCall } from './calls.ts';
+import { calledBy, callsTo, isBalancer, type WrittenCall } from '../../written-calls.ts';
 import {
   ANY_CAUSE,
   type ChangeSettings,

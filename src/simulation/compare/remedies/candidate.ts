@@ -11,8 +11,7 @@ import type { MechanismAction, MechanismActivity } from '../../../engine/measure
 import { CAUSES, isSaturation } from '../../../engine/measure/incidents/causes.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import type { CompareChange } from '../../../scenario/compare-spec.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import type { TreeNode } from '../../../scenario/yaml/tree.ts';
+import type { FileContext } from '../../written-calls.ts';
 import type { RemedyCaveat } from '../comparison.ts';
 import type { CandidateSize } from './sizes.ts';
 
@@ -51,14 +50,11 @@ export interface RelaxedSetting {
   readonly actsRarely?: true;
 }
 
-export interface RemedyContext {
-  readonly scenario: Scenario;
+export interface RemedyContext extends FileContext {
   /** What the unchanged scenario measured of the service. */
   readonly observed: Partial<ServiceSummary>;
   /** The same of all services, by name. */
   readonly allObserved?: Readonly<Record<string, Partial<ServiceSummary> | undefined>>;
-  /** The value that the file has at a path. */
-  written(path: string): TreeNode | undefined;
   /** Whether a mechanism reported this action. An estimate has no reports, so there any may have acted. */
   mayHave(subject: string, action: MechanismAction): boolean;
   /** The share of all losses that is charged to the service and to these kinds of faults. */

@@ -6,8 +6,8 @@ import { isSaturation } from '../../../engine/measure/incidents/causes.ts';
 import { kindOf } from '../../../engine/service-runtime/registry.ts';
 import type { CompareChange } from '../../../scenario/compare-spec.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { calledBy } from '../../written-calls.ts';
 import { callerCandidates } from './caller-candidates.ts';
-import { calledBy } from './calls.ts';
 import {
   type ChangeSettings,
   OUTAGES,

@@ -5,7 +5,7 @@ import { nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
 import { childrenOf, nodeAt, scalarsIn } from '../../../scenario/yaml/paths.ts';
 import type { TreeNode } from '../../../scenario/yaml/tree.ts';
-import { calledBy } from './calls.ts';
+import { calledBy } from '../../written-calls.ts';
 import {
   type ChangeSettings,
   DATA_LOSS,

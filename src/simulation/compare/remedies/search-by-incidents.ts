@@ -22,6 +22,7 @@ import type { Estimation } from '../../shortcuts/incidents/summarize/estimation.
 import { summarizeEstimate } from '../../shortcuts/incidents/summarize/summarize-estimate.ts';
 import { meanOf, sumOf } from '../../shortcuts/incidents/sums.ts';
 import { harmsOf } from '../../worst-harm.ts';
+import { calledBy } from '../../written-calls.ts';
 import {
   estimatedAvailabilities,
   estimatedRuns,
@@ -30,7 +31,6 @@ import {
 } from '../estimated-runs.ts';
 import { limitOf } from '../goal/goal.ts';
 import { COST_METRIC } from '../rank-changes.ts';
-import { calledBy } from './calls.ts';
 import { type CandidatePart, partGains } from './combinations.ts';
 import { deriveCandidates, leaveOutNext, type ReadyCandidate, variedCandidate } from './derive-candidates.ts';
 import { chooseMetric, diagnose } from './diagnose.ts';

@@ -69,7 +69,7 @@ export type MeasuredPhase = Pick<SampleTask, 'start' | 'end' | 'lasting'> & { re
 export interface SampleOutcome extends FaultEvidence {
   /** See `RunResult.blindSafeguards`. */
   readonly blindSafeguards?: readonly string[];
-  /** Of the whole run. Absent in a phase of a chain. */
+  /** It covers the whole run, and is absent in a phase of a chain. */
   readonly defaults?: DefaultsEvidence;
   /** The time that the amounts cover. */
   readonly window: TimeWindow;

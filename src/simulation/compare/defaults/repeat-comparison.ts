@@ -1,13 +1,13 @@
 /** Whether a deciding default also decides the winner: the comparison is repeated with its alternative, over as many seeds as a budget allows. */
 
-import type { RepeatedLeaders } from '../../engine/measure/defaults-result.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { WORK } from '../causes/experiment-budget.ts';
-import type { ComparedRun } from '../compare/assemble-comparison.ts';
-import type { Comparison } from '../compare/comparison.ts';
-import { answersByRank, findingsOf, metricIndex } from '../compare/findings/findings.ts';
-import { hasBest, leadersOf } from '../compare/findings/standings.ts';
-import { workOf } from '../compare/seed-stages.ts';
+import type { RepeatedLeaders } from '../../../engine/measure/defaults-result.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { WORK } from '../../causes/experiment-budget.ts';
+import type { ComparedRun } from '../assemble-comparison.ts';
+import type { Comparison } from '../comparison.ts';
+import { answersByRank, findingsOf, metricIndex } from '../findings/findings.ts';
+import { hasBest, leadersOf } from '../findings/standings.ts';
+import { workOf } from '../seed-stages.ts';
 import { type CountedVariant, withAlternative } from './choose-defaults.ts';
 import type { DefaultTrial } from './default-trials.ts';
 

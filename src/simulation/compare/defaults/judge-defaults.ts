@@ -6,7 +6,7 @@ import type {
   OtherDefault,
   RunAnswer,
   TestedDefaults,
-} from '../../engine/measure/defaults-result.ts';
+} from '../../../engine/measure/defaults-result.ts';
 
 /** The loss or the mean latency has to move by over this share, and the loss by at least this many requests. */
 const MOVE = { share: 0.2, requests: 10 };

@@ -1,22 +1,22 @@
 /** The experiments on the defaults of an estimate: a few samples of its costliest class are simulated again with each alternative. */
 
-import { mean } from '../../engine/measure/aggregate-runs.ts';
-import type { DecidingDefault, TestedDefaults } from '../../engine/measure/defaults-result.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { experimentBudget } from '../causes/experiment-budget.ts';
-import type { RemedySubject } from '../compare/remedies/subject.ts';
-import { scheduleOf } from '../shortcuts/fault-schedule/schedule.ts';
-import { meanRatesOf } from '../shortcuts/incidents/count/mean-rates.ts';
-import { RecoveryTimes } from '../shortcuts/incidents/count/recovery-times.ts';
-import { inParallel } from '../shortcuts/incidents/plan-estimates.ts';
-import type { Sampling } from '../shortcuts/incidents/sample/incident-sampler.ts';
-import type { SampleOutcome, SampleTask } from '../shortcuts/incidents/sample/run-sample.ts';
-import { episodeTask, firstLengths, steadyTask } from '../shortcuts/incidents/sample/sample-task.ts';
-import type { Estimation, FinishedSample, Stratum } from '../shortcuts/incidents/summarize/estimation.ts';
-import { rankedClasses } from '../shortcuts/incidents/summarize/incident-classes.ts';
-import { sumOf } from '../shortcuts/incidents/sums.ts';
+import { mean } from '../../../engine/measure/aggregate-runs.ts';
+import type { DecidingDefault, TestedDefaults } from '../../../engine/measure/defaults-result.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { experimentBudget } from '../../causes/experiment-budget.ts';
+import type { DefaultsEvidence } from '../../defaults/evidence.ts';
+import { scheduleOf } from '../../shortcuts/fault-schedule/schedule.ts';
+import { meanRatesOf } from '../../shortcuts/incidents/count/mean-rates.ts';
+import { RecoveryTimes } from '../../shortcuts/incidents/count/recovery-times.ts';
+import { inParallel } from '../../shortcuts/incidents/plan-estimates.ts';
+import type { Sampling } from '../../shortcuts/incidents/sample/incident-sampler.ts';
+import type { SampleOutcome, SampleTask } from '../../shortcuts/incidents/sample/run-sample.ts';
+import { episodeTask, firstLengths, steadyTask } from '../../shortcuts/incidents/sample/sample-task.ts';
+import type { Estimation, FinishedSample, Stratum } from '../../shortcuts/incidents/summarize/estimation.ts';
+import { rankedClasses } from '../../shortcuts/incidents/summarize/incident-classes.ts';
+import { sumOf } from '../../shortcuts/incidents/sums.ts';
+import type { RemedySubject } from '../remedies/subject.ts';
 import { type CountedVariant, chooseDefaults, type DefaultOfVariant } from './choose-defaults.ts';
-import type { DefaultsEvidence } from './evidence.ts';
 import { judgeDefaults } from './judge-defaults.ts';
 
 /** The samples that are simulated again for one default. */
@@ -29,7 +29,7 @@ interface SampledVariant extends CountedVariant<FinishedSample> {
   readonly name: string;
 }
 
-/** Of the class that loses most requests, the stratum that loses most. Steady time counts as a class. */
+/** The stratum that loses most requests, within the class that does. Steady time counts as a class. */
 function costliestStratum(estimation: Estimation): Stratum {
   const lossOf = (strata: readonly Stratum[]): number => estimation.sumOver(strata, 'lost');
   const classes = [...rankedClasses(estimation).map(({ strata }) => strata), estimation.steady];

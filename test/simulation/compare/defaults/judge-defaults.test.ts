@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { DecidingDefault, RunAnswer } from '../../../src/engine/measure/result.ts';
-import { decidingText } from '../../../src/report/findings/default-messages.ts';
-import { judgeDefaults, movesAnswer } from '../../../src/simulation/defaults/judge-defaults.ts';
+import type { DecidingDefault, RunAnswer } from '../../../../src/engine/measure/result.ts';
+import { decidingText } from '../../../../src/report/findings/default-messages.ts';
+import { judgeDefaults, movesAnswer } from '../../../../src/simulation/compare/defaults/judge-defaults.ts';
 
 const answer = (lost: number, meanLatency = 1, medianLatency = meanLatency): RunAnswer => ({
   requests: 1000,

@@ -1,13 +1,13 @@
 /** The counters choose the defaults that get an experiment: those that the file does not state, and that acted often. */
 
-import { mean, sum } from '../../engine/measure/aggregate-runs.ts';
-import type { ActiveDefault } from '../../engine/measure/defaults-result.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { ChangeSettings } from '../compare/remedies/candidate.ts';
-import { isWithin } from '../compare/remedies/present-values.ts';
-import { changedScenario, fileOf, identityOf, type RemedySubject } from '../compare/remedies/subject.ts';
-import { type DefaultsEvidence, idOf, limitingDefaults } from './evidence.ts';
-import type { DefaultKey, LimitingDefault } from './limiting-default.ts';
+import { mean, sum } from '../../../engine/measure/aggregate-runs.ts';
+import type { ActiveDefault } from '../../../engine/measure/defaults-result.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { type DefaultsEvidence, idOf, limitingDefaults } from '../../defaults/evidence.ts';
+import type { DefaultKey, LimitingDefault } from '../../defaults/limiting-default.ts';
+import type { ChangeSettings } from '../remedies/candidate.ts';
+import { isWithin } from '../remedies/present-values.ts';
+import { changedScenario, fileOf, identityOf, type RemedySubject } from '../remedies/subject.ts';
 
 /** A default acts often if one run has this count, and all runs together have this share of their lost requests. */
 export const OFTEN = { count: 10, share: 0.2 };

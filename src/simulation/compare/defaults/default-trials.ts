@@ -1,11 +1,11 @@
 /** The experiments on the defaults of sequential runs: one seed runs again with each alternative. */
 
-import { mean, sum } from '../../engine/measure/aggregate-runs.ts';
-import type { ActiveDefault, DecidingDefault } from '../../engine/measure/defaults-result.ts';
-import { experimentBudget, HEADROOM, WORK } from '../causes/experiment-budget.ts';
-import type { ExperimentOutcome, ExperimentSearch, ExperimentTask } from '../causes/run-experiment.ts';
+import { mean, sum } from '../../../engine/measure/aggregate-runs.ts';
+import type { ActiveDefault, DecidingDefault } from '../../../engine/measure/defaults-result.ts';
+import { experimentBudget, HEADROOM, WORK } from '../../causes/experiment-budget.ts';
+import type { ExperimentOutcome, ExperimentSearch, ExperimentTask } from '../../causes/run-experiment.ts';
+import type { DefaultsEvidence } from '../../defaults/evidence.ts';
 import { type ChosenDefault, type CountedVariant, chooseDefaults, OFTEN } from './choose-defaults.ts';
-import type { DefaultsEvidence } from './evidence.ts';
 
 export interface CountedRun {
   readonly seed: number;

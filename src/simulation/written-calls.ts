@@ -1,13 +1,19 @@
-/** The calls of a scenario, as candidates need them: where the file has each, and how long its requests can wait. */
-import type { CallPolicy } from '../../../algorithms/retry/call-policy.ts';
-import type { Micros } from '../../../core/time.ts';
-import type { CallSpec } from '../../../engine/service-runtime/egress.ts';
-import { allCallsOf, dependenciesOf } from '../../../engine/service-runtime/registry.ts';
-import type { BaseSpec } from '../../../engine/service-runtime/service.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { childrenOf, nodeAt, scalarsIn } from '../../../scenario/yaml/paths.ts';
-import type { TreeNode } from '../../../scenario/yaml/tree.ts';
-import type { RemedyContext } from './candidate.ts';
+/** The calls of a scenario, as experiments need them: where the file has each, and how long its requests can wait. */
+import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
+import type { Micros } from '../core/time.ts';
+import type { CallSpec } from '../engine/service-runtime/egress.ts';
+import { allCallsOf, dependenciesOf } from '../engine/service-runtime/registry.ts';
+import type { BaseSpec } from '../engine/service-runtime/service.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { childrenOf, nodeAt, scalarsIn } from '../scenario/yaml/paths.ts';
+import type { TreeNode } from '../scenario/yaml/tree.ts';
+
+/** A scenario, and the file that it was compiled from. */
+export interface FileContext {
+  readonly scenario: Scenario;
+  /** The value that the file has at a path. */
+  written(path: string): TreeNode | undefined;
+}
 
 export interface WrittenCall {
   /** Where its keys stand in the file. */
@@ -21,7 +27,7 @@ export interface WrittenCall {
 }
 
 /** The preset has only some of the keys of a pool and of its call. */
-export const isBalancer = (service: string, { written }: Pick<RemedyContext, 'written'>): boolean =>
+export const isBalancer = (service: string, { written }: Pick<FileContext, 'written'>): boolean =>
   scalarsIn(written(`services.${service}.kind`))[0]?.text === 'load-balancer';
 
 /** The paths of the mappings below `node` whose `target` is the service. */
@@ -60,10 +66,7 @@ function deadlineOf(service: string, { clients, services }: Scenario): Micros {
 }
 
 /** Without those of probes. */
-export function callsTo(
-  service: string,
-  { scenario, written }: Pick<RemedyContext, 'scenario' | 'written'>,
-): WrittenCall[] {
+export function callsTo(service: string, { scenario, written }: FileContext): WrittenCall[] {
   const clients = scenario.clients.filter(({ kind, target }) => kind !== 'probe' && target === service);
   return [
     ...clients.map((policy) => ({ path: `clients.${policy.name}`, policy, caller: undefined, deadline: Infinity })),
