@@ -17,7 +17,7 @@ services:
 
 clients:
   probes: {kind: probe, target: store, every: 100ms, timeout: 1s}
-  web: {target: store, arrivals: {poisson: 50/s}, mix: {read: 90%, write: 10%}, keys: {uniform: {count: 100}}, timeout: 2s}
+  web: {target: store, arrivals: {poisson: 50/s}, mix: {read: 90%, write: 10%}, keys: {uniform: {count: 100}}, timeout: 2s, retry: {attempts: 3}}
 
 faults:
   - {clock-jump: each node, by: 10s, every: {exponential: 2min}}

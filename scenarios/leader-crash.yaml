@@ -14,7 +14,7 @@ services:
 
 clients:
   probes: {kind: probe, target: store, every: 100ms, timeout: 1s}
-  web: {target: store, arrivals: {poisson: 50/s}, mix: {read: 80%, write: 20%}, keys: {zipf: 0.99, count: 1000}, timeout: 2s}
+  web: {target: store, arrivals: {poisson: 50/s}, mix: {read: 80%, write: 20%}, keys: {zipf: 0.99, count: 1000}, timeout: 2s, retry: {attempts: 3}}
 
 faults:
   - {crash: leader of store, every: 2min, for: 20s}

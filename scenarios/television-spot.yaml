@@ -21,7 +21,7 @@ services:
     balancer: least-connections
     initial: 5
     autoscaler: {horizontal: {cpu: 60%}}
-    scaling: {min: 2, max: 24}
+    scaling: {min: 2, max: 24, provisioning: 97s}
 
 clients:
   visitors:

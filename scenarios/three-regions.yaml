@@ -30,6 +30,7 @@ clients:
     mix: {read: 80%, write: 20%}
     keys: {zipf: 0.99, count: 1000}
     timeout: 5s
+    retry: {attempts: 3}
 
 faults:
   - {outage: region us-east-1, at: 2min, for: 2min}

@@ -18,7 +18,7 @@ services:
     queue: 1000
     balancer: least-connections
     autoscaler: {horizontal: {cpu: 90%}}
-    scaling: {min: 14, max: 24}
+    scaling: {min: 14, max: 24, provisioning: 97s}
 
 clients:
   users: {target: web, arrivals: {diurnal: {low: 1/s, high: 7/s, period: 30min, peak: 15min}}, keys: {uniform: 10000}, timeout: 10s, retry: {attempts: 1}}

@@ -27,11 +27,11 @@ services:
   store: {kind: replicated-store, replication: epaxos}
 
 clients:
-  california: {target: store, from: region california, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}}
-  oregon: {target: store, from: region oregon, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}}
-  virginia: {target: store, from: region virginia, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}}
-  japan: {target: store, from: region japan, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}}
-  europe: {target: store, from: region europe, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}}
+  california: {target: store, from: region california, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}, retry: {attempts: 3}}
+  oregon: {target: store, from: region oregon, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}, retry: {attempts: 3}}
+  virginia: {target: store, from: region virginia, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}, retry: {attempts: 3}}
+  japan: {target: store, from: region japan, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}, retry: {attempts: 3}}
+  europe: {target: store, from: region europe, arrivals: {poisson: 20/s}, mix: {write: 100%}, timeout: 1s, keys: {hot-set: {count: 100000, hot: 1, share: 10%}}, retry: {attempts: 3}}
 
 faults:
   - {crash: n1, at: 5s, for: 10s}

@@ -28,9 +28,9 @@ services:
     options: {electionTimeout: 2s..4s, readMode: lease, leaderPreference: nearest, leaderPreferenceDelay: 5s}
 
 clients:
-  virginia: {target: store, from: region us-east-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 10min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
-  ireland: {target: store, from: region eu-west-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 6min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
-  tokyo: {target: store, from: region ap-northeast-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 2min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}}
+  virginia: {target: store, from: region us-east-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 10min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}, retry: {attempts: 3}}
+  ireland: {target: store, from: region eu-west-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 6min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}, retry: {attempts: 3}}
+  tokyo: {target: store, from: region ap-northeast-1, arrivals: {diurnal: {low: 1/s, high: 60/s, period: 12min, peak: 2min}}, mix: {read: 95%, write: 5%}, keys: {uniform: 1000}, retry: {attempts: 3}}
 
 expect:
   - violations == 0

@@ -11,7 +11,7 @@ services:
   store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 50ms, electionTimeout: 300ms..600ms}}
 
 clients:
-  users: {target: store, arrivals: {constant: 20/s}, mix: {write: 100%}, timeout: 1s}
+  users: {target: store, arrivals: {constant: 20/s}, mix: {write: 100%}, timeout: 1s, retry: {attempts: 3}}
 
 faults:
   - {crash: leader of store, at: 2s, for: 1min}

@@ -139,7 +139,9 @@ describe('run', () => {
       ['attempts', 'none'],
     ]);
     expect(printed).not.toContain('Default');
-    expect(run(text, '--full').printed).toMatch(/refused retries [\d,]+ no clear effect/);
+    expect(run(text, '--full').printed).toMatch(
+      /refused retries (Mean count )?[\d,]+ (Experiment )?moves the answer by a fifth at most/,
+    );
   });
 
   it('makes no experiment if no default acted, or without a budget', () => {
@@ -201,6 +203,13 @@ clients: {users: {target: web, arrivals: {poisson: 1.8/s}}}
     );
     const [{ variant = -1 }] = stored.defaults?.deciding ?? [];
     expect(stored.variants[variant].name).toBe('instances=1');
+  });
+
+  it('tests any value of a search that timeouts leave without a boundary', () => {
+    const slow = `${ORDER.replace('500ms', '1min').replace('1.8/s', '2/min')}expect: [latency.users.call.mean < 2min]`;
+    const cwd = folderWith({ 's.yaml': slow });
+    const { stdout } = fivenines(['compare', 's.yaml', '--vary', 'services.web.instances=3..9'], { cwd });
+    expect(stdout).toContain('Default timeout 5 s (users.timeout)');
   });
 
   it('tests the unchanged scenario of a search for remedies', () => {

@@ -58,7 +58,7 @@ export function decidingText(deciding: DecidingDefault, variant?: string): strin
 }
 
 const EFFECTS: Readonly<Record<OtherDefault['effect'], string>> = {
-  none: 'no clear effect',
+  none: 'moves the answer by a fifth at most',
   smaller: 'a smaller effect',
   untested: 'not tested',
 };

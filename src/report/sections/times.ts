@@ -4,7 +4,7 @@ import { failoverRows } from '../../engine/measure/failover.ts';
 import { withoutTotal } from '../../engine/measure/latency-totals.ts';
 import type { Quantiles, Summary } from '../../engine/measure/result.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
-import { quantileTexts } from '../format.ts';
+import { formatSeconds, quantileTexts } from '../format.ts';
 import { percentileRange, WHY_OPEN } from '../interval-messages.ts';
 import { simulatedSentence, unansweredSentence } from '../messages.ts';
 import { note, quantileTable, type ReportSection, type TableColumn, tableOf } from '../table.ts';
@@ -24,6 +24,13 @@ const latencyRows = ({ latency }: Summary, nameOf = (client: string) => client):
 
 const cutOffNote = ({ failover }: Summary) =>
   failover.censored !== undefined && note('A failover had not ended when its run did.', 'warning');
+
+/** Textbooks state the mean, which the tables of percentiles lack. */
+function meanNote(summary: Summary): string | undefined {
+  const rows = latencyRows(summary, (client) => plain(client, 14)).slice(0, LATENCIES_MAX);
+  const means = rows.map(([name, { mean }]) => `${name} ${formatSeconds(mean)}`);
+  return rows.length === 0 ? undefined : `Mean latency of the successful requests: ${means.join('; ')}.`;
+}
 
 function intervalNote({ latency, percentiles }: Summary): string | undefined {
   const all = Object.entries(latency).flatMap(([client, operations]) =>
@@ -59,7 +66,14 @@ export const timesSection: ReportSection = {
       ),
     ];
     const table = tableOf(medium, rows, columns, { nameWidth: 22, rowsMax: failovers.length + LATENCIES_MAX });
-    return [table, note(intervalNote(summary)), cutOffNote(summary), note(missing), note(simulatedSentence(result))];
+    return [
+      table,
+      note(meanNote(summary)),
+      note(intervalNote(summary)),
+      cutOffNote(summary),
+      note(missing),
+      note(simulatedSentence(result)),
+    ];
   },
 };
 
@@ -83,6 +97,7 @@ export const latencySection: ReportSection = {
     const hasUnanswered = unansweredSentence(result) !== undefined;
     return [
       quantileTable(medium, 'client and operation', latencyRows(result.summary), [title('answers'), count]),
+      note(meanNote(result.summary), 'quiet'),
       note(intervalNote(result.summary), 'quiet'),
       hasUnanswered && note('Failed requests are not in these latencies.', 'quiet'),
       simulatedSentence(result) !== undefined &&

@@ -70,7 +70,7 @@ exempt:
       same-zone: latency loss duplicate reorder bandwidth
       cross-zone: latency loss duplicate reorder bandwidth
       cross-region: latency loss duplicate reorder bandwidth
-      links: round-trip-jitter
+      links: loss duplicate reorder bandwidth round-trip-jitter
       cpu: request message
       replicated-store: transport
       pool: transport requestSize responseSize

@@ -99,9 +99,10 @@ export class RangeSearch {
     return withRunNotes(withoutSeedsNeeded(comparison), runs, new Map(), scenarios);
   }
 
-  /** By variant of a finished search. Only the values beside a boundary decide its answer, so the others have no runs here. */
+  /** By variant of a finished search. If it has a boundary, only the values beside that decide its answer, so the others have no runs here. */
   decidingRuns(): { readonly scenario: Scenario; readonly values: string[]; readonly runs: ComparedRun[] }[] {
-    const deciding = this.besideBoundaries();
+    const beside = this.besideBoundaries();
+    const deciding = beside.length > 0 ? beside : this.trials();
     return this.trials()
       .sort(inGridOrder)
       .map((trial, variant) => ({
