@@ -12,7 +12,7 @@ services:
   db: {kind: pool, instances: 1, serviceTime: 50ms, queue: 20}
 
 clients:
-  users: {target: cache, arrivals: {poisson: 400/s}, keys: {zipf: 0.99, count: 5000}, timeout: 2s, retry: {budget: 20%}}
+  users: {target: cache, arrivals: {poisson: 400/s}, keys: {zipf: 0.99, count: 5000}, timeout: 2s, attemptTimeout: 2s, retry: {attempts: 3, budget: 20%}}
 
 faults:
   - {wipe: cache-1 and cache-2, at: 20s, for: 1s}
