@@ -13,7 +13,14 @@ import { policyFamily, policyMetersOf } from '../engine/measure/policy-metrics.t
 import { keySpaceOf } from '../engine/service-runtime/install-services.ts';
 import { latenessOf, type MonitoringSpec } from '../engine/service-runtime/monitoring/monitoring.ts';
 import { plannedChanges } from '../engine/service-runtime/planned-changes.ts';
-import { dependenciesOf, hasLatencyTotal, isMovable, kindOf, nodesOf, serviceKinds } from '../engine/service-runtime/registry.ts';
+import {
+  dependenciesOf,
+  hasLatencyTotal,
+  isMovable,
+  kindOf,
+  nodesOf,
+  serviceKinds,
+} from '../engine/service-runtime/registry.ts';
 import { repairActions } from '../engine/service-runtime/repair/actions.ts';
 import type { Service } from '../engine/service-runtime/service.ts';
 import { groupsOf } from '../engine/service-runtime/service.ts';

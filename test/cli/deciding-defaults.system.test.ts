@@ -134,14 +134,23 @@ describe('run', () => {
     );
     const { stored, printed } = run(text);
     expect(stored.defaults?.deciding).toEqual([]);
-    expect(stored.defaults?.others.map(({ name, effect }) => [name, effect])).toEqual([
-      ['retry budget', 'none'],
-      ['attempts', 'none'],
+    expect(stored.defaults?.others).toMatchObject([
+      { name: 'retry budget', alternative: 'unlimited' },
+      { name: 'attempts', alternative: '1' },
     ]);
     expect(printed).not.toContain('Default');
     expect(run(text, '--full').printed).toMatch(
-      /refused retries (Mean count )?[\d,]+ (Experiment )?moves the answer by a fifth at most/,
+      /refused retries Mean count [\d,]+ Experiment with “budget: unlimited”/,
     );
+  });
+
+  it('lifts two deciding defaults together', () => {
+    // The burst leaves 2,000 requests, which take 20 s. Each limit alone then still fails many.
+    const burst = 'arrivals: {schedule: [{rate: 10/s}, {at: 5s, for: 10s, rate: 300/s}]}, retry: none';
+    const { stored, printed } = run(scenario(`web: {${ONE_CORE}, serviceTime: 10ms}`, burst));
+    expect(stored.defaults?.deciding.map(({ withAlternative }) => withAlternative.lost > 500)).toEqual([true, true]);
+    expect(stored.defaults?.together?.withAlternative.lost).toBe(0);
+    expect(printed).toContain('With both none fail instead of');
   });
 
   it('makes no experiment if no default acted, or without a budget', () => {

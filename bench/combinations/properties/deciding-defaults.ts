@@ -1,10 +1,9 @@
 /** A default that is named has its reported effect in a full run. Writing its keys changes no event, and ends its row. */
 
-import type { DecidingDefault, RunResult } from '../../../src/engine/measure/result.ts';
+import type { RunResult, TriedDefault } from '../../../src/engine/measure/result.ts';
 import { type Override, parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runExperiment } from '../../../src/simulation/causes/run-experiment.ts';
-import { DefaultTrials, resultOfTrial } from '../../../src/simulation/compare/defaults/default-trials.ts';
-import { judgeDefaults } from '../../../src/simulation/compare/defaults/judge-defaults.ts';
+import { DefaultTrials } from '../../../src/simulation/compare/defaults/default-trials.ts';
 import type { RemedySubject } from '../../../src/simulation/compare/remedies/subject.ts';
 import { defaultsEvidenceOf } from '../../../src/simulation/defaults/evidence.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
@@ -16,7 +15,7 @@ import { type Finding, unless } from './finding.ts';
 const trialsOf = (subject: RemedySubject, run: RunResult): DefaultTrials =>
   new DefaultTrials([{ subject, runs: [{ ...run, defaults: defaultsEvidenceOf(run) }] }]);
 
-function checkRow(subject: RemedySubject, run: RunResult, row: DecidingDefault): Finding[] {
+function checkRow(subject: RemedySubject, run: RunResult, row: TriedDefault): Finding[] {
   const paths = Object.keys(row.values);
   const rerun = (overrides: Override[]): { subject: RemedySubject; run: RunResult } | undefined => {
     const parsed = parseScenario(subject.source, { overrides });
@@ -45,6 +44,6 @@ export function namesItsDefaults({ scenario, run }: Outcome, experiment: Experim
   const subject = { source: writeScenario(experiment), options: {}, scenario };
   const search = trialsOf(subject, run);
   for (const round of search.rounds()) for (const each of round) search.record(each, runExperiment(each));
-  const rows = judgeDefaults(search.trials.map(resultOfTrial))?.deciding ?? [];
+  const rows = search.results()?.deciding ?? [];
   return rows.flatMap((row) => checkRow(subject, run, row));
 }

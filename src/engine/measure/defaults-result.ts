@@ -23,7 +23,7 @@ export interface ActiveDefault {
   readonly variant?: number;
 }
 
-export interface DecidingDefault extends ActiveDefault {
+export interface TriedDefault extends ActiveDefault {
   /** The value that was tried, as YAML. */
   readonly alternative: string;
   /** One of the two is present: the seed that was run again, or the class of an estimate whose samples were. */
@@ -44,13 +44,16 @@ export interface RepeatedLeaders {
   readonly seeds: number;
 }
 
-export interface OtherDefault extends ActiveDefault {
-  /** `smaller`: it moves the answer, but less than the deciding ones. `untested`: its experiment exceeded the budget, or was interrupted. */
-  readonly effect: 'none' | 'smaller' | 'untested';
+/** A run with the alternatives of both deciding defaults. */
+export interface JointExperiment extends Pick<TriedDefault, 'withDefault' | 'withAlternative'> {
+  readonly seed: number;
 }
 
 export interface TestedDefaults {
   /** At most two, the largest effect first. */
-  readonly deciding: readonly DecidingDefault[];
-  readonly others: readonly OtherDefault[];
+  readonly deciding: readonly TriedDefault[];
+  /** Present if both are of one variant of sequential runs, and the budget allowed it. */
+  readonly together?: JointExperiment;
+  /** They move the answer less. One has no answers if its experiment exceeded the budget, or was interrupted. */
+  readonly others: readonly (TriedDefault | ActiveDefault)[];
 }

@@ -25,7 +25,7 @@ const RESERVED =
   `alerts answeredAtEnd availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
   failoverByStore failovers fastForward finalState fingerprint harmOverTime histories incidents latency latencyOverTime latencySimulated load lostRequests
   blindSafeguards loadBalance neverAnswered overview objective pluginWarnings rareEvents repair seed services skippedSeconds system timeline timeouts unanswered unchecked untouchedFaults violations
-  latencyTotals limitCounts peakLoad percentiles virtualSeconds windowedUserUptime`.split(/\s+/);
+  latencyTotals limitCounts meanLatencyIntervals peakLoad percentiles virtualSeconds windowedUserUptime`.split(/\s+/);
 
 const CHOICES = {
   unit: ['seconds', 'share', 'bytes', 'count', 'per second', 'money', 'number'],

@@ -263,6 +263,8 @@ export interface Summary {
   readonly latency: Readonly<Record<string, Readonly<Record<string, Quantiles>>>>;
   /** By metric name, with timeouts counted. Absent with one run, in an estimate, and before version 0.8.0. */
   readonly percentiles?: Readonly<Record<string, CombinedValue>>;
+  /** By `client.operation`, for the successful requests. Absent with one run, in an estimate, and before version 0.9.0. */
+  readonly meanLatencyIntervals?: Readonly<Record<string, readonly [number, number]>>;
   readonly load: Readonly<Record<string, LoadSummary>>;
   /** By service that did any work. In an estimate, that of a day without incidents. Absent in results of earlier releases. */
   readonly loadBalance?: Readonly<Record<string, BalanceSummary>>;

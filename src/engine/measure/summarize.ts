@@ -23,6 +23,7 @@ import { summarizeCauses } from './causes/summarize-causes.ts';
 import { withCensored } from './censored-metrics.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { summaryOf } from './combine/aggregate-metrics.ts';
+import { meanLatencyIntervals } from './combine/mean-latency-intervals.ts';
 import { summarizePercentiles } from './combine/summarize-percentiles.ts';
 import { failoverByStore, failoverTimes } from './failover.ts';
 import { summarizeFastForward } from './fast-forward/summarize-fast-forward.ts';
@@ -63,6 +64,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     failover: failoverTimes(runs.flatMap((run) => run.failovers)),
     ...(runs.some((run) => run.stores !== undefined) ? { failoverByStore: failoverByStore(runs) } : {}),
     latency: latencyByClient(withLatencyTotals(runs)),
+    ...meanLatencyIntervals(runs),
     load: loadByService(runs),
     ...(runs.some((run) => run.loadBalance !== undefined) && { loadBalance: summarizeBalance(runs) }),
     ...(runs.some((run) => run.peakLoad !== undefined) && { peakLoad: summarizePeakLoad(runs) }),

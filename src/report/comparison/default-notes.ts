@@ -5,9 +5,9 @@ import { variedAxes } from '../../simulation/compare/axes.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { changesLeaders } from '../../simulation/compare/defaults/judge-defaults.ts';
 import { listOf } from '../findings/cause-messages.ts';
-import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
+import { DEFAULT_LABEL, decidingText, TOGETHER_LABEL, togetherText } from '../findings/default-messages.ts';
 import { choiceName, conditionAxes, titleOf } from './answer-words.ts';
-import { lowerCased } from './picture-view.ts';
+import { lowerCased, sentences } from './picture-view.ts';
 
 const NAMED_MAX = 3;
 
@@ -34,10 +34,16 @@ function leadersSentence(comparison: Comparison, leaders: RepeatedLeaders): stri
 }
 
 /** They stand directly below the answer. */
-export const defaultNotes = (comparison: Comparison): string[] =>
-  (comparison.defaults?.deciding ?? []).map((deciding) => {
-    const { variant, leaders } = deciding;
-    const name = variant === undefined ? undefined : choiceName(comparison, variant, variedAxes(comparison.axes));
-    const row = `${DEFAULT_LABEL} ${decidingText(deciding, name)}.`;
-    return leaders === undefined ? row : `${row} ${leadersSentence(comparison, leaders)}`;
-  });
+export function defaultNotes(comparison: Comparison): string[] {
+  const { deciding = [], together } = comparison.defaults ?? {};
+  const names = deciding.map(({ variant }) =>
+    variant === undefined ? undefined : choiceName(comparison, variant, variedAxes(comparison.axes)),
+  );
+  const rows = deciding.map((each, i) =>
+    sentences(
+      `${DEFAULT_LABEL} ${decidingText(each, names[i])}.`,
+      each.leaders !== undefined && leadersSentence(comparison, each.leaders),
+    ),
+  );
+  return together === undefined ? rows : [...rows, `${TOGETHER_LABEL}, ${togetherText(together, names[0])}.`];
+}

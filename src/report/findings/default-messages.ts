@@ -2,17 +2,24 @@
 
 import type {
   ActiveDefault,
-  DecidingDefault,
-  OtherDefault,
+  JointExperiment,
   RunAnswer,
   TestedDefaults,
+  TriedDefault,
 } from '../../engine/measure/defaults-result.ts';
-import { movesLatency, movesLoss } from '../../simulation/compare/defaults/judge-defaults.ts';
+import {
+  type AnswerPair,
+  isTested,
+  movesLatency,
+  movesLoss,
+} from '../../simulation/compare/defaults/judge-defaults.ts';
 import { formatSeconds } from '../format.ts';
+import { countOf } from '../interval-messages.ts';
 import type { ReportTable } from '../table.ts';
 import { digits, roughCount, roughPercent } from './rounding.ts';
 
 export const DEFAULT_LABEL = 'Default';
+export const TOGETHER_LABEL = 'With both';
 
 /** Further keys are counted. result.json has them all. */
 const KEYS_MAX = 3;
@@ -31,7 +38,7 @@ const lostShare = ({ lost, requests = 1 }: RunAnswer): string => (lost === 0 ? '
 
 const latencyText = (seconds = 0): string => formatSeconds(digits(seconds, 2));
 
-function lossText({ withDefault, withAlternative }: DecidingDefault): string {
+function lossText({ withDefault, withAlternative }: AnswerPair): string {
   const bound = withAlternative.isLowerBound ? 'at least ' : '';
   if (withDefault.requests !== undefined)
     return `${lostShare(withAlternative)} fail instead of ${lostShare(withDefault)}`;
@@ -39,38 +46,39 @@ function lossText({ withDefault, withAlternative }: DecidingDefault): string {
   return `${bound}${after} requests fail in an incident instead of ${before}`;
 }
 
-function basisText({ seed, samples }: DecidingDefault): string {
-  if (samples === undefined) return `seed ${seed}`;
-  return `${samples.count} ${samples.count === 1 ? 'sample' : 'samples'} of “${samples.of}”`;
+/** `isWhole`: also the results that hardly move. */
+function resultsText(pair: AnswerPair, isWhole: boolean): string {
+  const [before, after] = [pair.withDefault.meanLatency, pair.withAlternative.meanLatency];
+  const hasLatency = isWhole ? before !== undefined && after !== undefined : movesLatency(pair);
+  const latency = hasLatency && `the mean latency is ${latencyText(after)} instead of ${latencyText(before)}`;
+  const hasLoss = isWhole ? !hasLatency || pair.withDefault.lost + pair.withAlternative.lost > 0 : movesLoss(pair);
+  return [hasLoss && lossText(pair), latency].filter(Boolean).join(', and ');
 }
+
+function basisText({ seed, samples }: Pick<TriedDefault, 'seed' | 'samples'>, variant: string | undefined): string {
+  const basis = samples ? `${countOf(samples.count, 'sample')} of “${samples.of}”` : `seed ${seed}`;
+  return `(${variant === undefined ? basis : `${variant}, ${basis}`})`;
+}
+
+const changeText = ({ values, alternative }: TriedDefault): string =>
+  `with “${Object.keys(values)[0].split('.').at(-1)}: ${alternative}”`;
 
 /** Without a full stop. `variant`: the name of the variant that was run again. */
-export function decidingText(deciding: DecidingDefault, variant?: string): string {
-  const { values, alternative, withDefault, withAlternative } = deciding;
-  const key = Object.keys(values)[0].split('.').at(-1);
-  const latencies = `${latencyText(withAlternative.meanLatency)} instead of ${latencyText(withDefault.meanLatency)}`;
-  const effects = [
-    movesLoss(deciding) && lossText(deciding),
-    movesLatency(deciding) && `the mean latency is ${latencies}`,
-  ];
-  const basis = [variant, basisText(deciding)].filter(Boolean).join(', ');
-  return `${defaultText(deciding)}: with “${key}: ${alternative}”, ${effects.filter(Boolean).join(', and ')} (${basis})`;
-}
+export const decidingText = (deciding: TriedDefault, variant?: string): string =>
+  `${defaultText(deciding)}: ${changeText(deciding)}, ${resultsText(deciding, false)} ${basisText(deciding, variant)}`;
 
-const EFFECTS: Readonly<Record<OtherDefault['effect'], string>> = {
-  none: 'moves the answer by a fifth at most',
-  smaller: 'a smaller effect',
-  untested: 'not tested',
-};
+/** The same for both deciding defaults. It follows `TOGETHER_LABEL`. */
+export const togetherText = (together: JointExperiment, variant?: string): string =>
+  `${resultsText(together, true)} ${basisText(together, variant)}`;
+
+/** A label and a text for each row. */
+export const defaultRows = ({ deciding, together }: TestedDefaults): [string, string][] => [
+  ...deciding.map((each): [string, string] => [DEFAULT_LABEL, decidingText(each)]),
+  ...(together === undefined ? [] : [[TOGETHER_LABEL, togetherText(together)] as [string, string]]),
+];
 
 /** How often each default acted. A count alone says little about the answer, so only the full report has them. */
 export function countsTable({ deciding, others }: TestedDefaults): ReportTable {
-  const row = (each: ActiveDefault, effect: string): string[] => [
-    defaultText(each),
-    each.counter,
-    roughCount(each.count),
-    effect,
-  ];
   return {
     columns: [
       { title: 'Default that acted', kind: 'text' },
@@ -78,6 +86,11 @@ export function countsTable({ deciding, others }: TestedDefaults): ReportTable {
       { title: 'Mean count', kind: 'number' },
       { title: 'Experiment', kind: 'text' },
     ],
-    rows: [...deciding.map((each) => row(each, 'decides')), ...others.map((each) => row(each, EFFECTS[each.effect]))],
+    rows: [...deciding, ...others].map((each) => [
+      defaultText(each),
+      each.counter,
+      roughCount(each.count),
+      isTested(each) ? `${changeText(each)}, ${resultsText(each, true)}` : 'not made',
+    ]),
   };
 }

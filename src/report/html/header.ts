@@ -1,7 +1,7 @@
 import type { Result } from '../../engine/measure/result.ts';
 import { formatOutcome } from '../expectation-value.ts';
 import { unmeasuredSentence } from '../findings/cause-tables.ts';
-import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
+import { defaultRows } from '../findings/default-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import { keyNumbers } from '../findings/key-numbers.ts';
 import { answerLine, answerWarnings, causeLine } from '../findings/messages.ts';
@@ -42,8 +42,8 @@ const missedExpectations = ({ harms }: RunFindings, result: Result): Html[] =>
     );
 
 const decidingDefaults = ({ defaults }: Result): Html[] =>
-  (defaults?.deciding ?? []).map(
-    (deciding) => html`<p class="warning"><b>${DEFAULT_LABEL}</b> ${holdNumbers(decidingText(deciding))}.</p>`,
+  (defaults === undefined ? [] : defaultRows(defaults)).map(
+    ([label, text]) => html`<p class="warning"><b>${label}</b> ${holdNumbers(text)}.</p>`,
   );
 
 function numberRow(findings: RunFindings, result: Result): Html {

@@ -26,10 +26,17 @@ const cutOffNote = ({ failover }: Summary) =>
   failover.censored !== undefined && note('A failover had not ended when its run did.', 'warning');
 
 /** Textbooks state the mean, which the tables of percentiles lack. */
-function meanNote(summary: Summary): string | undefined {
-  const rows = latencyRows(summary, (client) => plain(client, 14)).slice(0, LATENCIES_MAX);
-  const means = rows.map(([name, { mean }]) => `${name} ${formatSeconds(mean)}`);
-  return rows.length === 0 ? undefined : `Mean latency of the successful requests: ${means.join('; ')}.`;
+function meanNote({ latency, meanLatencyIntervals }: Summary): string | undefined {
+  const means = Object.entries(latency).flatMap(([client, operations]) =>
+    withoutTotal(operations).flatMap(([operation, { count, mean }]) => {
+      const range = percentileRange({ ci95: meanLatencyIntervals?.[`${client}.${operation}`] });
+      return count === 0
+        ? []
+        : `${plain(client, 14)} ${operation} ${formatSeconds(mean)}${range && ` (within ${range})`}`;
+    }),
+  );
+  if (means.length === 0) return undefined;
+  return `Mean latency of the successful requests: ${means.slice(0, LATENCIES_MAX).join('; ')}.`;
 }
 
 function intervalNote({ latency, percentiles }: Summary): string | undefined {

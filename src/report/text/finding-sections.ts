@@ -6,7 +6,7 @@ import type { HarmRow, Overview, Result } from '../../engine/measure/result.ts';
 import { isYearly } from '../findings/availability-finding.ts';
 import { largestBacklog } from '../findings/backlog.ts';
 import { disturbanceLabel, wholePercent } from '../findings/cause-messages.ts';
-import { DEFAULT_LABEL, decidingText } from '../findings/default-messages.ts';
+import { defaultRows } from '../findings/default-messages.ts';
 import type { RunFindings } from '../findings/findings.ts';
 import type { HarmFinding } from '../findings/harm-findings.ts';
 import { valueWithNote } from '../findings/key-number.ts';
@@ -39,7 +39,7 @@ export function numbersSection(findings: RunFindings, result: Result, paint: Pai
 
 export function defaultsSection({ defaults }: Result, paint: Paint, width: number): Section {
   const column = { title: '', kind: 'text' } as const;
-  const rows = (defaults?.deciding ?? []).map((deciding) => [DEFAULT_LABEL, decidingText(deciding)]);
+  const rows = defaults === undefined ? [] : defaultRows(defaults);
   return fittedTable({ columns: [column, column], rows }, paint, width, (_, i) => (i === 0 ? 'yellow' : undefined));
 }
 

@@ -58,5 +58,7 @@ export function runExperiment(
   const isEarly = earlyEnd !== undefined && stop < scenario.duration;
   const examined = isEarly ? completedRun(result, stop, earlyEnd) : examinedPartOf(result, measure, scenario.expect);
   const record = lossRecordOf(examined, measure);
-  return { events: result.events, ...(record && { record }), ...(!isEarly && { answer: answerOfRun(result) }) };
+  // Without a timeout, the time after the measured period can be most of the work.
+  const work = scenario.clients.some(({ timeout }) => timeout === Infinity) ? events() : result.events;
+  return { events: work, ...(record && { record }), ...(!isEarly && { answer: answerOfRun(result) }) };
 }

@@ -142,7 +142,8 @@ exempt:
       program: restartAfter
   - reason: The file chooses this algorithm, platform or mechanism, and its published values are part of that choice. The search for causes varies the tunable ones.
     keys:
-      options: electionTimeout electionTick heartbeatInterval preVote checkQuorum readMode leaseDriftBound maxEntriesPerMessage
+      options:
+        electionTimeout electionTick heartbeatInterval preVote checkQuorum readMode leaseDriftBound maxEntriesPerMessage
         maxBytesPerMessage maxInflight batchDelay snapshotEvery snapshotKeep snapshotChunk maxUncommittedBytes votes transferTimeout
         handoverOnStop leaderWaitsForDisk leaderStallsWithDisk leaderPreference leaderPreferenceDelay leaderPreferenceGain leaderWeights
         alpha phase1Quorum phase2Quorum acknowledge replicas timeout reads failsafeMode demoteAfter selfFencing minBackups maxLag
@@ -213,9 +214,11 @@ exempt:
       chubby: lease grace lockDelay
       fixed-timeout: heartbeatInterval timeout
       phi-accrual: heartbeatInterval estimate threshold window minDeviation acceptablePause monitoredBy maxLocalPause
-      swim: probeInterval probeTimeout indirectProbes targets suspicionMultiplier gossipInterval gossipNodes gossipToTheDead
+      swim:
+        probeInterval probeTimeout indirectProbes targets suspicionMultiplier gossipInterval gossipNodes gossipToTheDead
         retransmitMultiplier exchangeInterval reconnectInterval tags lhaProbe lhaSuspicion buddy maxAwareness suspicionMaxMultiplier
-      lifeguard: probeInterval probeTimeout indirectProbes targets suspicionMultiplier gossipInterval gossipNodes gossipToTheDead
+      lifeguard:
+        probeInterval probeTimeout indirectProbes targets suspicionMultiplier gossipInterval gossipNodes gossipToTheDead
         retransmitMultiplier exchangeInterval reconnectInterval tags lhaProbe lhaSuspicion buddy maxAwareness suspicionMaxMultiplier
       by-load: tolerance
       repair: when do budget coolDown maxBroken

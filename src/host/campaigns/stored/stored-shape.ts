@@ -121,7 +121,8 @@ const ANSWER = record({ requests: optional(number), lost: number, meanLatency: o
 const ACTIVE_DEFAULT = { name: text, values: byName(text), counter: text, count: number };
 const DEFAULTS = record({
   deciding: list(record({ ...ACTIVE_DEFAULT, alternative: text, withDefault: ANSWER, withAlternative: ANSWER })),
-  others: list(record({ ...ACTIVE_DEFAULT, effect: oneOf('none', 'smaller', 'untested') })),
+  together: optional(record({ seed: number, withDefault: ANSWER, withAlternative: ANSWER })),
+  others: list(record({ ...ACTIVE_DEFAULT, withDefault: optional(ANSWER), withAlternative: optional(ANSWER) })),
 });
 
 const RESULT = record({
@@ -139,6 +140,7 @@ const RESULT = record({
     failover: object,
     latency: object,
     percentiles: optional(byName(INTERVAL)),
+    meanLatencyIntervals: optional(byName(list(number, 2))),
     load: object,
     peakLoad: optional(byName(PEAK_LOAD)),
     errors: object,

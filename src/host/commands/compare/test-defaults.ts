@@ -1,6 +1,6 @@
 /** Adds the defaults that decide it to a comparison. An interruption, or a plug-in that fails only in an experiment, keeps the comparison. */
 
-import type { ActiveDefault, DecidingDefault, TestedDefaults } from '../../../engine/measure/defaults-result.ts';
+import type { TestedDefaults, TriedDefault } from '../../../engine/measure/defaults-result.ts';
 import { assembleComparison, type ComparedRun } from '../../../simulation/compare/assemble-comparison.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 import type { CountedVariant } from '../../../simulation/compare/defaults/choose-defaults.ts';
@@ -8,9 +8,7 @@ import {
   type CountedRun,
   type DefaultTrial,
   DefaultTrials,
-  resultOfTrial,
 } from '../../../simulation/compare/defaults/default-trials.ts';
-import { isTested, judgeDefaults, movesAnswer } from '../../../simulation/compare/defaults/judge-defaults.ts';
 import { compareLeaders, planRepetition } from '../../../simulation/compare/defaults/repeat-comparison.ts';
 import { testSampledDefaults } from '../../../simulation/compare/defaults/sampled-defaults.ts';
 import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
@@ -62,14 +60,9 @@ export function withDefaultsOfRuns(
     const search = new DefaultTrials(variants);
     if (search.trials.length === 0) return undefined;
     await runExperiments(search, workerOptions(call, 'defaults'));
-    const results: (ActiveDefault | DecidingDefault)[] = [];
-    for (const trial of search.trials) {
-      const result = resultOfTrial(trial);
-      const decides = isRepeatable && isTested(result) && movesAnswer(result);
-      const leaders = decides ? await repeatedLeaders(call, comparison, variants, trial) : undefined;
-      results.push({ ...result, ...(leaders && { leaders }) });
-    }
-    return judgeDefaults(results);
+    for (const trial of isRepeatable ? search.moving() : [])
+      trial.leaders = await repeatedLeaders(call, comparison, variants, trial);
+    return search.results();
   });
 }
 
@@ -78,7 +71,7 @@ async function repeatedLeaders(
   comparison: Comparison,
   variants: readonly Variant[],
   trial: DefaultTrial,
-): Promise<DecidingDefault['leaders']> {
+): Promise<TriedDefault['leaders']> {
   const repetition = signal.aborted ? undefined : planRepetition(comparison, variants, trial);
   if (repetition === undefined) return undefined;
   const { changed, seeds } = repetition;

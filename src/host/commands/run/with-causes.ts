@@ -2,8 +2,7 @@
 
 import type { Result } from '../../../engine/measure/result.ts';
 import { searchOfRuns } from '../../../simulation/causes/cause-search.ts';
-import { DefaultTrials, resultOfTrial } from '../../../simulation/compare/defaults/default-trials.ts';
-import { judgeDefaults } from '../../../simulation/compare/defaults/judge-defaults.ts';
+import { DefaultTrials } from '../../../simulation/compare/defaults/default-trials.ts';
 import type { InvalidCandidate } from '../../../simulation/compare/remedies/derive-candidates.ts';
 import { suspectSettings } from '../../../simulation/compare/remedies/suspect-settings.ts';
 import { defaultsEvidenceOf } from '../../../simulation/defaults/evidence.ts';
@@ -38,7 +37,7 @@ export async function withCauses(job: Job, { runs }: Simulated, result: Result):
           suspectSettings(subject, run, measure, result.summary.system?.services, warnOfInvalid),
         );
   const finished = (): Result => {
-    const tested = judgeDefaults(defaults.trials.map(resultOfTrial));
+    const tested = defaults.results();
     return {
       ...result,
       ...(search && { causes: search.causes() }),

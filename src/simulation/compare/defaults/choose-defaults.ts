@@ -16,7 +16,8 @@ export interface ChosenDefault {
   readonly declared: LimitingDefault;
   readonly active: ActiveDefault;
   readonly alternative: string;
-  /** With the alternative at all of its keys. */
+  /** The alternative at all of its keys, and the scenario with it. */
+  readonly settings: ChangeSettings;
   readonly scenario: Scenario;
   /** In the order of the runs. */
   readonly counts: readonly number[];
@@ -66,6 +67,14 @@ function alternativeOf(declared: LimitingDefault, runs: readonly DefaultsEvidenc
   return (isMild && declared.mildAlternative) || declared.alternative;
 }
 
+/** Undefined if it is not valid. */
+export function scenarioWith(subject: RemedySubject, settings: ChangeSettings): Scenario | undefined {
+  const changed = changedScenario(subject, settings);
+  // A command can set these without an override.
+  const { runs, seed, fastForward } = subject.scenario;
+  return changed && { ...changed, runs, seed, fastForward };
+}
+
 /** The default with `alternative` wherever it acted in these runs. Undefined if the file states all of those keys. */
 export function withAlternative(
   subject: RemedySubject,
@@ -78,18 +87,18 @@ export function withAlternative(
   const context = { scenario: subject.scenario, written: fileOf(subject).written };
   const keysOf = new Map(acted.map((name) => [name, declared.keys(name, context)]));
   const keys = unstatedKeys(subject, [...keysOf.values()].flat());
-  const changed = keys.length === 0 ? undefined : changedScenario(subject, settingsOf(keys, alternative));
-  if (changed === undefined) return undefined;
+  const settings = settingsOf(keys, alternative);
+  const scenario = keys.length === 0 ? undefined : scenarioWith(subject, settings);
+  if (scenario === undefined) return undefined;
   const values = Object.fromEntries(keys.map(({ path, value }) => [path, value]));
   const subjects = acted.filter((name) => keysOf.get(name)?.some(({ path }) => Object.hasOwn(values, path)));
   const counts = countsOf(declared, runs, subjects);
-  // A command can set these without an override.
-  const { runs: count, seed, fastForward } = subject.scenario;
   return {
     declared,
     active: { name: declared.name, values, counter: declared.counter, count: mean(counts) },
     alternative,
-    scenario: { ...changed, runs: count, seed, fastForward },
+    settings,
+    scenario,
     counts,
   };
 }

@@ -2,17 +2,16 @@
 
 import type {
   ActiveDefault,
-  DecidingDefault,
-  OtherDefault,
   RunAnswer,
   TestedDefaults,
+  TriedDefault,
 } from '../../../engine/measure/defaults-result.ts';
 
 /** The loss or the mean latency has to move by over this share, and the loss by at least this many requests. */
 const MOVE = { share: 0.2, requests: 10 };
 const DECIDING_MAX = 2;
 
-export type AnswerPair = Pick<DecidingDefault, 'withDefault' | 'withAlternative' | 'samples'>;
+export type AnswerPair = Pick<TriedDefault, 'withDefault' | 'withAlternative' | 'samples'>;
 
 /** A closed loop makes more requests if they end sooner, so losses are compared at the traffic of the unchanged run. */
 function lostAtTrafficOf({ requests }: RunAnswer, other: RunAnswer): number {
@@ -52,40 +51,20 @@ function lossChange(pair: AnswerPair): number {
   return movesLoss(pair) ? change / (withDefault.requests ?? 1) : 0;
 }
 
-export const changesLeaders = ({ leaders }: Pick<DecidingDefault, 'leaders'>): boolean =>
+export const changesLeaders = ({ leaders }: Pick<TriedDefault, 'leaders'>): boolean =>
   leaders !== undefined && leaders.before.join() !== leaders.after.join();
 
 /** Another winner matters most, and a change of the loss more than one of the latency. */
-const byEffect = (a: DecidingDefault, b: DecidingDefault): number =>
+const byEffect = (a: TriedDefault, b: TriedDefault): number =>
   Number(changesLeaders(b)) - Number(changesLeaders(a)) ||
   lossChange(b) - lossChange(a) ||
   latencyFactor(b) - latencyFactor(a);
 
-const asOther = (
-  { name, values, counter, count, variant }: ActiveDefault,
-  effect: OtherDefault['effect'],
-): OtherDefault => ({
-  name,
-  values,
-  counter,
-  count,
-  ...(variant !== undefined && { variant }),
-  effect,
-});
-
-export const isTested = (each: ActiveDefault | DecidingDefault): each is DecidingDefault => 'withAlternative' in each;
+export const isTested = (each: ActiveDefault | TriedDefault): each is TriedDefault => 'withAlternative' in each;
 
 /** Undefined without any. */
-export function judgeDefaults(all: readonly (ActiveDefault | DecidingDefault)[]): TestedDefaults | undefined {
+export function judgeDefaults(all: readonly (ActiveDefault | TriedDefault)[]): TestedDefaults | undefined {
   if (all.length === 0) return undefined;
-  const tested = all.filter(isTested);
-  const moving = tested.filter(movesAnswer).sort(byEffect);
-  return {
-    deciding: moving.slice(0, DECIDING_MAX),
-    others: [
-      ...moving.slice(DECIDING_MAX).map((each) => asOther(each, 'smaller')),
-      ...all.filter((each) => !isTested(each)).map((each) => asOther(each, 'untested')),
-      ...tested.filter((each) => !movesAnswer(each)).map((each) => asOther(each, 'none')),
-    ],
-  };
+  const deciding = all.filter(isTested).filter(movesAnswer).sort(byEffect).slice(0, DECIDING_MAX);
+  return { deciding, others: all.filter((each) => !deciding.some((row) => row === each)) };
 }

@@ -1,7 +1,7 @@
 /** The experiments on the defaults of an estimate: a few samples of its costliest class are simulated again with each alternative. */
 
 import { mean } from '../../../engine/measure/aggregate-runs.ts';
-import type { DecidingDefault, TestedDefaults } from '../../../engine/measure/defaults-result.ts';
+import type { TestedDefaults, TriedDefault } from '../../../engine/measure/defaults-result.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { experimentBudget } from '../../causes/experiment-budget.ts';
 import type { DefaultsEvidence } from '../../defaults/evidence.ts';
@@ -85,7 +85,7 @@ function tasksIn(scenario: Scenario, samples: readonly FinishedSample[], eventsM
   });
 }
 
-function answerOf(outcomes: readonly SampleOutcome[], isSteady: boolean): DecidingDefault['withDefault'] {
+function answerOf(outcomes: readonly SampleOutcome[], isSteady: boolean): TriedDefault['withDefault'] {
   const lost = outcomes.map(({ amounts }) => amounts.lost ?? 0);
   if (!isSteady) return { lost: mean(lost) };
   const answers = outcomes.flatMap(({ defaults }) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { DecidingDefault, RunAnswer } from '../../../../src/engine/measure/result.ts';
+import type { RunAnswer, TriedDefault } from '../../../../src/engine/measure/result.ts';
 import { decidingText } from '../../../../src/report/findings/default-messages.ts';
 import { judgeDefaults, movesAnswer } from '../../../../src/simulation/compare/defaults/judge-defaults.ts';
 
@@ -12,7 +12,7 @@ const answer = (lost: number, meanLatency = 1, medianLatency = meanLatency): Run
 
 const active = (name: string) => ({ name, values: { 'clients.users.timeout': '5s' }, counter: 'timeouts', count: 50 });
 
-const tested = (withDefault: RunAnswer, withAlternative: DecidingDefault['withAlternative'], name = 'timeout') => ({
+const tested = (withDefault: RunAnswer, withAlternative: TriedDefault['withAlternative'], name = 'timeout') => ({
   ...active(name),
   alternative: 'none',
   seed: 42,
@@ -46,11 +46,7 @@ describe('the rows', () => {
   it('are the two largest, and the others keep their counts', () => {
     const judged = judgeDefaults([idle, slow, small, active('costly'), large]);
     expect(judged?.deciding.map(({ name }) => name)).toEqual(['large', 'small']);
-    expect(judged?.others.map(({ name, effect }) => `${name} ${effect}`)).toEqual([
-      'slow smaller',
-      'costly untested',
-      'idle none',
-    ]);
+    expect(judged?.others.map(({ name }) => name)).toEqual(['idle', 'slow', 'costly']);
   });
 
   it('begin with one that changes the winner', () => {
