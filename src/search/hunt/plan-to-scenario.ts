@@ -8,6 +8,7 @@ import { constantSpec } from '../../core/distributions/distribution.ts';
 import type { FaultSpec } from '../../engine/faults/fault.ts';
 import { withDefaults } from '../../engine/faults/parameter-values.ts';
 import { faultKinds } from '../../engine/faults/registry.ts';
+import { defaultScenario } from '../../scenario/print/default-values.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { FIRST_CLIENT_MACHINE, type Plan, type PlannedFault } from './plan.ts';
 import { searchSpaceOf } from './search-spaces.ts';
@@ -20,7 +21,15 @@ export function planToScenario(plan: Plan): Scenario {
   const run = { faults, expect: [], name, description: '', sha256: '', duration, warmup: 0, runs: 1, seed };
   const system = searchSpaceOf(plan).system(plan, run);
   // A hunt skips no time, so the replay must not. Scripted clients prevent skipping by themselves.
-  return { ...run, ...system, ...(system.clients.length === 0 && { skipIdle: false }) };
+  const topology = withoutUnusedLinks(system.topology);
+  return { ...run, ...system, topology, ...(system.clients.length === 0 && { skipIdle: false }) };
+}
+
+/** A plan can shrink to one node without clients. Its file would get a warning for the latency between nodes. */
+function withoutUnusedLinks(topology: Scenario['topology']): Scenario['topology'] {
+  if (topology.nodes.length > 1) return topology;
+  const { sameRack, sameZone } = defaultScenario().topology.links;
+  return { ...topology, links: { ...topology.links, sameRack, sameZone } };
 }
 
 /** A client without calls has no machine. Mutation and shrinking can remove its calls and keep its faults. */
