@@ -172,6 +172,21 @@ compare: {vary: {services.cache.policy: [lru, fifo]}, metrics: [caches.cache.hit
   ]);
 });
 
+it('marks the submissions whose queues had not settled in the ranking of a class', () => {
+  // Two servers at 95 % load need hours to settle, and at 20 % seconds.
+  const withRate = (rate: string) => `duration: 5min
+runs: 5
+services: {web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: {exponential: 1s}}}
+clients: {users: {target: web, arrivals: {poisson: ${rate}}, timeout: none}}
+compare: {vary: {services.web.balancer: [random]}, metrics: [latency.users.call.mean]}`;
+  const cwd = folderWith({ 'busy.yaml': withRate('1.9/s'), 'idle.yaml': withRate('0.4/s'), 'class/ada.js': TURNS });
+  const { stdout } = call(cwd, 'compare', 'busy.yaml', 'idle.yaml', '--algorithms', 'class', ...QUIET);
+  expect(stdout).toMatch(/ada\.js +1\.00 +[\d.]+ s, not settled \(1\) +[\d.]+ s \(1\)\n/);
+  expect(stdout.replaceAll('\n', ' ')).toMatch(/In busy, queues had not settled .* Set `warmup: \w+`/);
+  expect(stdout).not.toContain('In idle');
+  expect(readFileSync(join(cwd, 'out/ranking.csv'), 'utf8')).toMatch(/idle: place,not_settled\n.*,ranked,1,busy\n$/);
+});
+
 it('does not let a variant win by rejecting requests', () => {
   const vary = 'compare: {vary: {services.web.queue: [0, 20]}, metrics: [latency.users.call.mean]';
   const [plain, strict] = ['}', ', disqualify: true}'].map((end) => {

@@ -2,6 +2,7 @@
  * Ranks the submissions of a class over several scenarios by their mean place (the Borda count). Places need no common unit, so a
  * latency and a cost weigh the same. They come from means, without a test of significance.
  */
+import type { UnsettledQueues } from '../../engine/measure/result.ts';
 import type { Comparison, Interval, MetricInfo } from './comparison.ts';
 
 export interface ClassScenario {
@@ -21,6 +22,8 @@ export interface ClassResult {
   readonly value: Interval | null;
   /** Counted from 1. Tied submissions have the mean of the places that they fill. */
   readonly place: number;
+  /** Present if the value counts, although it was measured while queues were still filling. */
+  readonly unsettled?: UnsettledQueues;
 }
 
 /** A scenario, or one setting of its other axes. */
@@ -57,9 +60,10 @@ const PLACE_DECIMALS = 9;
 
 function outcomeOf({ variants, expectations }: Comparison, variant: number | undefined): Outcome {
   if (variant === undefined || variants[variant].failure !== undefined) return FAILED;
-  const { means, disqualified } = variants[variant];
+  const { means, disqualified, unsettled } = variants[variant];
   const isRuledOut = disqualified || expectations.some(({ missedBy }) => missedBy.includes(variant));
-  return { status: isRuledOut ? 'ruled out' : means[0] === null ? 'not measured' : 'ranked', value: means[0] };
+  const status = isRuledOut ? 'ruled out' : means[0] === null ? 'not measured' : 'ranked';
+  return { status, value: means[0], ...(status === 'ranked' && unsettled && { unsettled }) };
 }
 
 /** The value of a submission that is ruled out does not count, since it may be the result of losing requests. */
