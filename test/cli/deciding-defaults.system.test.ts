@@ -145,9 +145,13 @@ describe('run', () => {
   });
 
   it('lifts two deciding defaults together', () => {
-    // The burst leaves 2,000 requests, which take 20 s. Each limit alone then still fails many.
-    const burst = 'arrivals: {schedule: [{rate: 10/s}, {at: 5s, for: 10s, rate: 300/s}]}, retry: none';
-    const { stored, printed } = run(scenario(`web: {${ONE_CORE}, serviceTime: 10ms}`, burst));
+    // Each server does 100 requests a second. At a, the last 800 requests of the burst wait over 5 s. At b, about 1,000 find the queue full.
+    const burst = (rate: string) =>
+      `arrivals: {schedule: [{rate: 10/s}, {at: 5s, for: 9s, rate: ${rate}}]}, retry: none`;
+    const { stored, printed } = run(`runs: 1
+duration: 1min
+services: {a: {${ONE_CORE}, serviceTime: 10ms}, b: {${ONE_CORE}, serviceTime: 10ms}}
+clients: {first: {target: a, ${burst('200/s')}}, second: {target: b, timeout: 1h, ${burst('325/s')}}}`);
     expect(stored.defaults?.deciding.map(({ withAlternative }) => withAlternative.lost > 500)).toEqual([true, true]);
     expect(stored.defaults?.together?.withAlternative.lost).toBe(0);
     expect(printed).toContain('With both none fail instead of');
