@@ -36,12 +36,20 @@ function defaultText({ name, values }: ActiveDefault): string {
 
 const lostShare = ({ lost, requests = 1 }: RunAnswer): string => (lost === 0 ? 'none' : roughPercent(lost / requests));
 
-const latencyText = (seconds = 0): string => formatSeconds(digits(seconds, 2));
+function latencyText({ withDefault, withAlternative }: AnswerPair): string {
+  const [before, after] = [withDefault, withAlternative].map(({ meanLatency = 0 }) =>
+    formatSeconds(digits(meanLatency, 2)),
+  );
+  return `the mean latency is ${before === after ? `still about ${after}` : `${after} instead of ${before}`}`;
+}
 
 function lossText({ withDefault, withAlternative }: AnswerPair): string {
+  if (withDefault.requests !== undefined) {
+    const [before, after] = [withDefault, withAlternative].map(lostShare);
+    if (before !== after) return `${after} fail instead of ${before}`;
+    return withDefault.lost === 0 ? 'none fail either' : `about ${after} still fail`;
+  }
   const bound = withAlternative.isLowerBound ? 'at least ' : '';
-  if (withDefault.requests !== undefined)
-    return `${lostShare(withAlternative)} fail instead of ${lostShare(withDefault)}`;
   const [before, after] = [withDefault, withAlternative].map(({ lost }) => roughCount(digits(lost, 2)));
   return `${bound}${after} requests fail in an incident instead of ${before}`;
 }
@@ -50,7 +58,7 @@ function lossText({ withDefault, withAlternative }: AnswerPair): string {
 function resultsText(pair: AnswerPair, isWhole: boolean): string {
   const [before, after] = [pair.withDefault.meanLatency, pair.withAlternative.meanLatency];
   const hasLatency = isWhole ? before !== undefined && after !== undefined : movesLatency(pair);
-  const latency = hasLatency && `the mean latency is ${latencyText(after)} instead of ${latencyText(before)}`;
+  const latency = hasLatency && latencyText(pair);
   const hasLoss = isWhole ? !hasLatency || pair.withDefault.lost + pair.withAlternative.lost > 0 : movesLoss(pair);
   return [hasLoss && lossText(pair), latency].filter(Boolean).join(', and ');
 }
