@@ -96,6 +96,8 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
         }
         const { trace: traced, ...run } = answer;
         finished.set(seed, run);
+        // A short run can end between two ticks.
+        lookAtTrace();
         if (traced !== undefined) options.onTraced?.(traced);
         if (!known?.has(seed)) options.onRun?.(run);
         ensureRoom(`the results of ${finished.size} finished runs`);
