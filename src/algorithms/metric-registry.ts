@@ -44,8 +44,8 @@ function limitingOptionsOf(entry: MeteredAlgorithm & { readonly options?: Parame
 }
 
 const CHOICES = {
-  measures: ['sum', 'mean'],
-  unit: ['seconds', 'share', 'count', 'number'],
+  measures: ['sum', 'mean', 'quantiles'],
+  unit: ['seconds', 'share', 'bytes', 'count', 'number'],
   better: ['lower', 'higher', undefined],
 } as const;
 
@@ -66,7 +66,7 @@ function problemOf(name: string, metric: PolicyMetric): string | undefined {
   if (better && metric.better && better !== metric.better)
     return `is better when ${better} in another algorithm: choose another name`;
   if (measures === metric.measures && unit === metric.unit) return undefined;
-  return `is a ${measures} with the unit ${unit} in another algorithm: choose another name`;
+  return `${measures === 'quantiles' ? 'has' : 'is a'} ${measures} with the unit ${unit} in another algorithm: choose another name`;
 }
 
 /** Throws a TypeError that says what is wrong with a declaration. */

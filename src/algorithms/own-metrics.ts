@@ -6,12 +6,17 @@
 export interface PolicyMetric {
   /** What reports call it. */
   readonly title: string;
-  /** A run measures the sum or the mean of the values that all instances of the algorithm have recorded in its measured period. */
-  readonly measures: 'sum' | 'mean';
+  /**
+   * What a run makes of the values that all instances of the algorithm have recorded in its measured period. `quantiles` gives the
+   * metrics `<name>.p50` and so on, for values that are 0 or lie between 6·10⁻⁸ and 1.7·10¹³.
+   */
+  readonly measures: 'sum' | 'mean' | 'quantiles';
   /** Times are recorded in seconds. */
-  readonly unit: 'seconds' | 'share' | 'count' | 'number';
+  readonly unit: 'seconds' | 'share' | 'bytes' | 'count' | 'number';
   /** Absent: no direction is better. */
   readonly better?: 'lower' | 'higher';
+  /** The report also draws it over time. Default: false. */
+  readonly series?: boolean;
 }
 
 export interface MeteredAlgorithm {

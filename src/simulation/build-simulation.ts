@@ -6,6 +6,7 @@ import { type FaultEngine, scheduleFaults } from '../engine/faults/schedule-faul
 import { Kernel } from '../engine/kernel/kernel.ts';
 import type { NodeId } from '../engine/kernel/observation.ts';
 import { createTrace, type Trace } from '../engine/kernel/trace.ts';
+import { policyMetersOf } from '../engine/measure/policy-metrics.ts';
 import type { Client } from '../engine/service-runtime/client.ts';
 import {
   type ControlPlane,
@@ -114,6 +115,7 @@ export function assembleSimulation(
   const kernel = new Kernel(0 - Math.ceil(scenario.warmup));
   const trace = createTrace();
   watch?.(trace, kernel);
+  policyMetersOf(kernel).period = { start: 0, end: Math.ceil(scenario.duration) };
   const channels = Channels.of(scenario);
   const cluster = createCluster(kernel, trace, scenario.topology, seed, undefined, channels?.plan);
   const { controlPlane: platform, repair, maintenance = [], jobs = [] } = scenario;

@@ -82,10 +82,9 @@ function observeServices(simulation: Simulation, context: ObserveContext, sumsFr
   }));
   const detection = observeDetectors(simulation, context);
   const policies = policyMetersOf(simulation.kernel);
-  policies.period = context.period;
   limitCountersOf(simulation.kernel).period = context.period;
   const finish = () => ({
-    [policyFamily.section]: policies.results(context.skipped() > 0),
+    [policyFamily.section]: policies.results(context.skipped() > 0, context.timeline),
     ...gated?.results(),
     ...channels?.results(context.skipped()),
     [detectionFamily.section]: detection(),

@@ -34,6 +34,9 @@ const SMALLEST = POWERS_OF_TWO[1074 + LOWEST_EXPONENT];
 const FIRST = ((LOWEST_EXPONENT + 1023) << 6) - 1;
 const LAST = (HIGHEST_EXPONENT - LOWEST_EXPONENT + 1) * BUCKETS_PER_OCTAVE;
 
+/** The values that have buckets of the usual width. `limit` is exclusive. */
+export const HISTOGRAM_RANGE = { least: SMALLEST, limit: POWERS_OF_TWO[1074 + HIGHEST_EXPONENT + 1] } as const;
+
 /** Buckets are numbered from 1. Bucket 0 holds the values below `SMALLEST`. */
 function bucketOf(value: number): number {
   if (value < SMALLEST) return 0;

@@ -31,6 +31,7 @@ const CHOICES = {
   unit: ['seconds', 'share', 'bytes', 'count', 'per second', 'money', 'number'],
   better: ['lower', 'higher', 'neither'],
   over: ['mean', 'sum', 'max', 'quantiles'],
+  measures: ['sum', 'mean', 'quantiles'],
 } as const;
 
 const isName = (name: unknown): boolean => typeof name === 'string' && /^[a-z][A-Za-z\d]*$/.test(name) && !(name in {});
@@ -48,7 +49,7 @@ function problemOfMetrics(metrics: MetricFamily['metrics']): string | undefined 
     if (!isName(name) || name === 'series' || name === WITHOUT_TOTALS)
       return `cannot have a metric called "${name}": choose another name of letters and digits`;
     if (typeof (metric?.title ?? '') !== 'string') return `needs a text as the title of ${name}`;
-    const given = { ...metric, over: metric?.over ?? 'mean' };
+    const given = { ...metric, over: metric?.over ?? 'mean', measures: metric?.measures ?? 'sum' };
     for (const [key, choices] of Object.entries<readonly unknown[]>(CHOICES)) {
       if (!choices.includes(given[key as keyof typeof CHOICES]))
         return `needs \`${key}\` of ${name} to be one of ${choices.join(', ')}`;

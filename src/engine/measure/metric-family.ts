@@ -3,6 +3,7 @@
  * runs, its names in expectations, `list` and `compare`, and its rows in CSV files and tables follow from the declaration.
  */
 
+import type { PolicyMetric } from '../../algorithms/own-metrics.ts';
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import { numbersOf } from './aggregate-runs.ts';
 import { type MetricMeaning, QUANTILE_METRICS, QUANTILE_NAMES } from './metric-meaning.ts';
@@ -24,6 +25,8 @@ export interface DeclaredMetric<Run = never, Summarized = never> extends MetricM
    * run measures a histogram, all runs are pooled, and the metrics are `<name>.p50` and so on.
    */
   readonly over?: 'mean' | 'sum' | 'max' | 'quantiles';
+  /** What a `MetricMeter` makes of the values that it gets through `record`. See `declarationOf`. */
+  readonly measures?: PolicyMetric['measures'];
   /** For a share or a mean: the number of cases that it is of in a run. Absent: the runs count alike. */
   weight?(run: Run): number;
   /** It is one statistic of the histogram that each run has in the field `of`. */
@@ -124,6 +127,16 @@ export interface DeclaredChart {
   readonly yTitle: string;
   readonly points: readonly { readonly series: string; readonly seconds: number; readonly value: number }[];
 }
+
+/** The declaration of a metric that an algorithm or a plug-in's kind of service has declared by what it `measures`. */
+export const declarationOf = ({ title, measures, unit, better = 'neither', series }: PolicyMetric): DeclaredMetric => ({
+  title,
+  unit,
+  better,
+  measures,
+  ...(measures === 'quantiles' && { over: measures }),
+  ...(series && { series }),
+});
 
 export const titled = (title: string, unit: MetricMeaning['unit'], better: MetricMeaning['better']) => ({
   title,

@@ -4,14 +4,15 @@
  */
 
 import { checkingRecord, limitingOptions, policyMetrics } from '../../algorithms/metric-registry.ts';
-import type { MeteredAlgorithm, PolicyMetric, RecordMetric } from '../../algorithms/own-metrics.ts';
+import type { MeteredAlgorithm, RecordMetric } from '../../algorithms/own-metrics.ts';
 import type { PolicyRecorder } from '../../algorithms/request-policy.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import { aggregateMetrics } from './combine/aggregate-metrics.ts';
 import { type LimitCounts, limitCountersOf } from './limit-counts.ts';
-import { isMeasured, type Period } from './measured-requests.ts';
-import { type DeclaredMetric, type MetricFamily, WITHOUT_TOTALS } from './metric-family.ts';
+import type { Period } from './measured-requests.ts';
+import { type MeteredRun, MetricMeter } from './meter.ts';
+import { type DeclaredMetric, declarationOf, type MetricFamily, WITHOUT_TOTALS } from './metric-family.ts';
 
 let declared: Readonly<Record<string, DeclaredMetric>> = {};
 let stored: typeof declared = {};
@@ -25,10 +26,7 @@ export const policyFamily: MetricFamily = {
   get metrics() {
     if (declaredFrom === policyMetrics()) return declared;
     declaredFrom = policyMetrics();
-    const entries = [...declaredFrom].map(([name, { title, unit, better = 'neither' }]) => [
-      name,
-      { title, unit, better },
-    ]);
+    const entries = [...declaredFrom].map(([name, metric]) => [name, declarationOf(metric)]);
     declared = { ...stored, ...Object.fromEntries(entries) };
     return declared;
   },
@@ -47,22 +45,16 @@ export function adoptPolicyMetrics(metrics: typeof declared): void {
   declaredFrom = undefined;
 }
 
-interface Tally {
-  readonly measures: PolicyMetric['measures'];
-  sum: number;
-  count: number;
-}
-
 interface Clock {
   readonly now: Micros;
 }
 
-/** One for each simulation. */
+/** The meter of each owner. One for each simulation. */
 class PolicyMeters {
-  /** The observers set it after the boot, which counts in a run without a warm-up. */
+  /** To be set before the first algorithm gets its `record`. */
   period: Period = { start: 0, end: Infinity };
   private readonly clock: Clock;
-  private readonly byOwner = new Map<string, Map<string, Tally>>();
+  private readonly byOwner = new Map<string, MetricMeter>();
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -71,28 +63,30 @@ class PolicyMeters {
   /** The sums of an algorithm are 0 from when it gets its `record`. */
   recorderOf(owner: string): ((algorithm: MeteredAlgorithm) => RecordMetric) & Pick<PolicyRecorder, 'countLimit'> {
     const counters = limitCountersOf(this.clock);
-    const recorder = (algorithm: MeteredAlgorithm): RecordMetric => {
-      const check = checkingRecord(algorithm);
-      for (const [name, { measures }] of Object.entries(algorithm.metrics ?? {})) {
-        const tallies = getOrCreate(this.byOwner, owner, () => new Map<string, Tally>());
-        getOrCreate(tallies, name, () => ({ measures, sum: 0, count: 0 }));
-      }
-      return (name, value) => {
-        check(name, value);
-        if (!isMeasured(this.period, this.clock.now)) return;
-        const tally = this.byOwner.get(owner)?.get(name) as Tally;
-        tally.sum += value;
-        tally.count++;
-      };
-    };
+    const recorder = (algorithm: MeteredAlgorithm): RecordMetric => this.recordOf(owner, algorithm);
     return Object.assign(recorder, { countLimit: (counter: string) => counters.count(counter, owner) });
+  }
+
+  recordOf(owner: string, algorithm: MeteredAlgorithm): RecordMetric {
+    const check = checkingRecord(algorithm);
+    const own = Object.entries(algorithm.metrics ?? {});
+    if (own.length === 0) return check;
+    const meter = getOrCreate(this.byOwner, owner, () => {
+      const family = { section: `${policyFamily.section}.${owner}`, metrics: {} };
+      return new MetricMeter(family, this.clock, this.period, owner);
+    });
+    for (const [name, metric] of own) Object.assign(meter.family.metrics, { [name]: declarationOf(metric) });
+    return (name, value) => {
+      check(name, value);
+      meter.record(name, value);
+    };
   }
 
   /** The metrics that options name as their counters, also if time was skipped. */
   limitCounts(): LimitCounts {
     const sumsOf = (metric: string): [string, number][] =>
-      [...this.byOwner].flatMap(([owner, tallies]) => {
-        const sum = tallies.get(metric)?.sum;
+      [...this.byOwner].flatMap(([owner, meter]) => {
+        const sum = meter.counter(metric);
         return sum ? [[owner, sum]] : [];
       });
     const counted = limitingOptions().map(({ metric }) => [metric, sumsOf(metric)] as const);
@@ -101,17 +95,10 @@ class PolicyMeters {
     );
   }
 
-  /** By owner. A mean of no values is left out. */
-  results(isSkipped: boolean): Record<string, Record<string, number>> {
-    const valuesOf = (tallies: Map<string, Tally>): [string, number][] =>
-      [...tallies]
-        .filter(([, { measures, count }]) => measures === 'sum' || count > 0)
-        .map(([name, { measures, sum, count }]) => [name, measures === 'sum' ? sum : sum / count]);
+  /** By owner. */
+  results(isSkipped: boolean, timeline = false): Record<string, MeteredRun> {
     return Object.fromEntries(
-      [...this.byOwner].map(([owner, tallies]) => [
-        owner,
-        isSkipped ? { [WITHOUT_TOTALS]: 1 } : Object.fromEntries(valuesOf(tallies)),
-      ]),
+      [...this.byOwner].map(([owner, meter]) => [owner, meter.finish({ timeline, isSkipped })]),
     );
   }
 }

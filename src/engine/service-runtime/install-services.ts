@@ -67,7 +67,7 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
     meter(spec) {
       const { metrics } = kindOf(spec);
       if (metrics === undefined) throw blame(spec.kind, new RangeError(`the kind ${spec.kind} declares no metrics`));
-      return getOrCreate(meters, spec.name, () => new MetricMeter(metrics, kernel, period));
+      return getOrCreate(meters, spec.name, () => new MetricMeter(metrics, kernel, period, spec.name));
     },
     service(name) {
       const service = services.get(name);

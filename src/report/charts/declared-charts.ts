@@ -50,6 +50,7 @@ const AXIS_UNITS = {
 const CAPTIONS = {
   counter: 'The rate in each interval of one run.',
   gauge: 'The mean in each interval of one run.',
+  mean: 'The mean in each interval of one run that has any values.',
   histogram: 'The median and the 99th percentile in each interval of one run that has any values.',
 };
 

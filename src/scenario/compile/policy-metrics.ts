@@ -4,6 +4,7 @@ import type { MeteredAlgorithm } from '../../algorithms/own-metrics.ts';
 import type { RequestPolicy } from '../../algorithms/request-policy.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { retryPolicies } from '../../algorithms/retry/registry.ts';
+import { declarationOf, namesOf as namesInFamily } from '../../engine/measure/metric-family.ts';
 import { policyFamily } from '../../engine/measure/policy-metrics.ts';
 import { allCallsOf } from '../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
@@ -11,9 +12,11 @@ import type { ClientSpec } from '../../engine/workload/client.ts';
 import { formatOf } from '../service-formats.ts';
 
 const namesOf = (owner: string, policies: readonly (MeteredAlgorithm | undefined)[]): string[] =>
-  policies.flatMap((policy) =>
-    Object.keys(policy?.metrics ?? {}).map((name) => `${policyFamily.section}.${owner}.${name}`),
-  );
+  policies
+    .flatMap((policy) => Object.entries(policy?.metrics ?? {}))
+    .flatMap(([name, metric]) =>
+      namesInFamily({ section: policyFamily.section, metrics: { [name]: declarationOf(metric) } }, owner),
+    );
 
 const policiesOf = ({ retry, hedge }: CallPolicy): (RequestPolicy | undefined)[] => [
   retry.policy && retryPolicies.get(retry.policy.name),

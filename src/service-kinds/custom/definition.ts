@@ -4,6 +4,7 @@
  */
 
 import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
+import type { PolicyMetric } from '../../algorithms/own-metrics.ts';
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId, OfServiceOnNode } from '../../engine/kernel/observation.ts';
@@ -36,13 +37,16 @@ export interface ServiceKindDefinition {
    * estimated by incidents. Leave it out if the answers depend on the clock or on data that accumulates.
    */
   readonly memory?: Micros | ((options: ParameterValues) => Micros);
-  /** They are reported as `<name in camel case>.<service>.<metric>`, and recorded through `ServerHost.meter`. */
-  readonly metrics?: Readonly<Record<string, Pick<DeclaredMetric, 'unit' | 'better' | 'title' | 'over' | 'series'>>>;
+  /** They are reported as `<name in camel case>.<service>.<metric>`, and recorded through `ServerHost.record` or `meter`. */
+  readonly metrics?: Readonly<Record<string, PolicyMetric | MeterMetric>>;
   /** They are checked in every run, and can watch the servers' `service-event` observations. */
   readonly invariants?: readonly Invariant[];
   /** The faults that it claims to tolerate. Absent: `fivenines hunt` refuses a scenario with only this kind. */
   readonly hunt?: Pick<ServiceHunt, 'faults' | 'tolerates' | 'timeScale' | 'recoversWithin'>;
 }
+
+/** A counter, a gauge or a histogram of `ServerHost.meter`. */
+export type MeterMetric = Pick<DeclaredMetric, 'unit' | 'better' | 'title' | 'over' | 'series'>;
 
 /** The environment of an algorithm, and what a server needs in addition. */
 export interface ServerHost extends Environment {

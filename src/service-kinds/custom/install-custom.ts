@@ -51,7 +51,7 @@ export function installCustom(
       };
       // A plug-in may take the members of its host apart, so they are bound.
       const server = definition.server({
-        ...overrideEnvironment(environment, {}),
+        ...overrideEnvironment(environment, { record: (metric, value) => meter.record(metric, value) }),
         options,
         servers,
         calls: [...state.calls.targets],

@@ -1,8 +1,10 @@
 /** Turns the definition of a plug-in into a kind like the built-in ones. */
 
+import type { PolicyMetric } from '../../algorithms/own-metrics.ts';
 import { checkMembers } from '../../core/add-to-registry.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import { MINUTE } from '../../core/time.ts';
+import { declarationOf, type MetricFamily } from '../../engine/measure/metric-family.ts';
 import { declareSettings, NO_MEMORY, within } from '../../engine/service-runtime/declared-settings.ts';
 import { addServiceKind, withKind } from '../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
@@ -76,6 +78,13 @@ export const withServiceKind = <T>(definition: ServiceKindDefinition, act: () =>
 
 const sectionNameOf = (kind: string): string => kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
+function declarationsOf(metrics: NonNullable<KindDeclaration['metrics']>): MetricFamily['metrics'] {
+  // The family reports a declaration that is no object.
+  if (typeof metrics !== 'object' || metrics === null) return metrics;
+  const entries = Object.entries(metrics as Readonly<Record<string, PolicyMetric>>);
+  return Object.fromEntries(entries.map(([name, metric]) => [name, metric?.measures ? declarationOf(metric) : metric]));
+}
+
 function kindOfServers(definition: ServiceKindDefinition): Kind {
   checkMembers(definition, { called: CALLED, needs: ['server(host)'] });
   return customKind(definition, {
@@ -114,7 +123,7 @@ export function customKind(
         });
       },
     },
-    metrics: { section: sectionNameOf(name), title: `Services of kind ${name}`, metrics },
+    metrics: { section: sectionNameOf(name), title: `Services of kind ${name}`, metrics: declarationsOf(metrics) },
     invariants,
     settings: declareSettings<CustomSpec, keyof BaseSpec>({
       nodes: NO_MEMORY,
