@@ -9,7 +9,7 @@
  * reference.
  */
 import type { Micros } from '../core/time.ts';
-import type { RecordMetric } from './own-metrics.ts';
+import type { EnvironmentWith } from './algorithm-environment.ts';
 import type { ProtocolEvent } from './protocol-event.ts';
 
 /** Address of a process (a replica of a service, or a client). Small non-negative integers. */
@@ -22,7 +22,7 @@ export interface Message {
   readonly kind: string;
 }
 
-export interface Environment<M extends Message = Message, R = unknown> {
+export interface Environment<M extends Message = Message, R = unknown> extends EnvironmentWith<'now' | 'random'> {
   readonly self: ProcessId;
   /**
    * How often this process has been started before: 0 at first boot, higher after every restart, also when the disk was wiped. It
@@ -48,8 +48,6 @@ export interface Environment<M extends Message = Message, R = unknown> {
   readonly storage: Storage<R>;
   /** Tells observers what happened. Never influences the run. */
   observe(event: ProtocolEvent): void;
-  /** For the `metrics` of a protocol or a replication scheme. Never influences the run. Absent only in a test's own environment. */
-  readonly record?: RecordMetric;
   /**
    * Fail-stop: ends the process because it cannot continue, for example after a storage failure or a failed assertion.
    */

@@ -6,6 +6,7 @@ export * from './admission/admission.ts';
 export { admissionPolicies, registerAdmission } from './admission/registry.ts';
 export * from './alerting/alerting.ts';
 export { alertingRules, registerAlertingRule } from './alerting/registry.ts';
+export type { AlgorithmEnvironment, EnvironmentWith } from './algorithm-environment.ts';
 export * from './autoscaling/autoscaler.ts';
 export { autoscalingAlgorithms, registerAutoscaling } from './autoscaling/registry.ts';
 export * from './balancing/balancer.ts';

@@ -94,9 +94,10 @@ export function addWithMetrics<T extends MeteredAlgorithm>(
   entry: T,
   kind: RegisteredKind,
 ): void {
-  checkMembers(entry, kind);
+  const metered = { ...kind, hasMetrics: true };
+  checkMembers(entry, metered);
   checkMetrics(entry);
-  addToRegistry(registry, entry, kind);
+  addToRegistry(registry, entry, metered);
   declareMetrics(entry);
 }
 

@@ -3,7 +3,7 @@
  * hedges. Each may declare metrics (`own-metrics.ts`).
  */
 import type { CheckedAlgorithmEntry } from '../core/parameters.ts';
-import type { Micros } from '../core/time.ts';
+import type { AlgorithmEnvironment } from './algorithm-environment.ts';
 import type { MeteredAlgorithm, RecordMetric } from './own-metrics.ts';
 
 /**
@@ -12,13 +12,8 @@ import type { MeteredAlgorithm, RecordMetric } from './own-metrics.ts';
  */
 export interface RequestPolicy extends CheckedAlgorithmEntry, MeteredAlgorithm {}
 
-export interface PolicyEnvironment {
-  /** The clock of the server or the caller. */
-  now(): Micros;
-  /** Uniform in [0, 1). */
-  random(): number;
-  readonly record: RecordMetric;
-}
+/** Its clock is that of the server or the caller. */
+export interface PolicyEnvironment extends AlgorithmEnvironment {}
 
 /** Gives each policy of one pool or caller its `record`. */
 export interface PolicyRecorder {

@@ -17,6 +17,8 @@ export interface RegisteredKind {
   readonly called: string;
   /** The required members: a function as its call, `create(options)`, and any other member as its name. */
   readonly needs: readonly string[];
+  /** Its entries can record the `metrics` that they declare. Absent: a declaration is refused. */
+  readonly hasMetrics?: boolean;
 }
 
 const added = new Set<string>();
@@ -38,7 +40,7 @@ export function addToRegistry<T extends Registered>(registry: Map<string, T>, en
 }
 
 /** Throws a TypeError that says what is missing. */
-export function checkMembers(entry: Registered, { called, needs }: RegisteredKind): void {
+export function checkMembers(entry: Registered, { called, needs, hasMetrics }: RegisteredKind): void {
   if (typeof entry !== 'object' || entry === null) throw new TypeError(`${called} is an object, not ${entry}`);
   const { name, options, parameters } = entry;
   if (typeof name !== 'string' || name === '')
@@ -50,6 +52,8 @@ export function checkMembers(entry: Registered, { called, needs }: RegisteredKin
     const is = need === member ? typeof value === 'object' && value !== null : typeof value === 'function';
     if (!is) throw new TypeError(`${known} has no ${need}`);
   }
+  if (!hasMetrics && Object.keys((entry as { metrics?: object }).metrics ?? {}).length > 0)
+    throw new TypeError(`${known} declares metrics, but ${called} cannot record any: remove \`metrics\``);
   for (const [option, parameter] of Object.entries(options ?? parameters ?? {})) {
     const fault = parameterFault(parameter);
     const member = options === undefined ? 'parameter' : 'option';

@@ -5,6 +5,8 @@
  */
 import type { CheckedAlgorithmEntry, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
+import type { AlgorithmEnvironment } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 /** The collected metrics of a service. Windows end at the newest sample that has arrived. */
 export interface MonitoredService {
@@ -38,7 +40,7 @@ export interface AlertExpression {
   explain(service: MonitoredService, element: AlertElement): string;
 }
 
-export interface AlertingRule extends CheckedAlgorithmEntry {
+export interface AlertingRule extends CheckedAlgorithmEntry, MeteredAlgorithm {
   /** The option that every rule of this kind has. A scenario selects the kind by it. */
   readonly name: string;
   /** An example in the syntax of a scenario file. */
@@ -47,8 +49,11 @@ export interface AlertingRule extends CheckedAlgorithmEntry {
   window(options: ParameterValues): Micros;
   /** The metrics that the rule reads: request counts, server load, or whether machines answer scrapes. */
   reads(options: ParameterValues): 'requests' | 'load' | 'machines';
-  /** `objective`: the target share of successful requests, used if the options specify none. */
-  create(options: ParameterValues, objective: number): AlertExpression;
+  /**
+   * `objective`: the target share of successful requests, used if the options specify none. The simulator also calls `holds` to predict
+   * an alert; the values that it records then do not count. `environment` is absent only in a test's own call.
+   */
+  create(options: ParameterValues, objective: number, environment?: AlgorithmEnvironment): AlertExpression;
 }
 
 /** The options that all alerts share, as in Prometheus rule files. */

@@ -1,7 +1,7 @@
 /** The registry of alerting rules, by the option that selects them. Plug-ins add theirs before a scenario is read. */
 
-import { addToRegistry } from '../../core/add-to-registry.ts';
 import { builtInsByName } from '../../core/parameters.ts';
+import { addWithMetrics } from '../metric-registry.ts';
 import type { AlertingRule } from './alerting.ts';
 import { burnRate } from './burn-rate.ts';
 import { threshold } from './threshold.ts';
@@ -15,7 +15,7 @@ export const alertingRules: ReadonlyMap<string, AlertingRule> = rules;
  * missing.
  */
 export const registerAlertingRule = (rule: AlertingRule): void =>
-  addToRegistry(rules, rule, {
+  addWithMetrics(rules, rule, {
     called: 'an alerting rule',
     needs: ['options', 'window(options)', 'reads(options)', 'create(options, objective)'],
   });

@@ -4,7 +4,8 @@
  */
 import type { CheckedAlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
-import type { MeteredAlgorithm, RecordMetric } from '../own-metrics.ts';
+import type { EnvironmentWith } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 /** One instance as the metric pipeline shows it. */
 export interface ObservedInstance {
@@ -55,10 +56,7 @@ export interface ReplicaBounds {
   readonly max: number;
 }
 
-export interface AutoscalerEnvironment {
-  /** For the `metrics` of the algorithm. */
-  readonly record: RecordMetric;
-}
+export interface AutoscalerEnvironment extends EnvironmentWith<'record'> {}
 
 export interface Autoscaler {
   /** Called once every sync period. */

@@ -7,7 +7,8 @@
  */
 import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
-import type { MeteredAlgorithm, RecordMetric } from '../own-metrics.ts';
+import type { EnvironmentWith } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 /** A backend as service discovery announces it. */
 export interface Backend {
@@ -18,12 +19,16 @@ export interface Backend {
   readonly zone: string;
 }
 
-/** The properties of a request that a balancer can see. */
+/** What a balancer sees of a request: the same on its first attempt, its retries and its hedges. Valid only during `pick`. */
 export interface BalancedRequest {
   /** The hash of the request's key, an integer in [0, 2³²). */
   readonly key: number;
   /** The caller's session, an integer ≥ 0; −1 for none. */
   readonly session: number;
+  /** The CPU time that it needs at nominal speed. A real proxy rarely knows it. Absent only in a test's own request, as is `priority`. */
+  readonly work?: Micros;
+  /** Higher is more important. */
+  readonly priority?: number;
 }
 
 /** A backend's answer to a load probe. */
@@ -53,16 +58,18 @@ export interface ReplyLoad {
 }
 
 /** The information and services available to one balancer instance. */
-export interface BalancerEnvironment {
+export interface BalancerEnvironment extends EnvironmentWith<'now' | 'random'> {
   /** The zone in which this instance runs. */
   readonly zone: string;
   /** Salts the hashes of names and keys. It depends on the seed, and is the same for all instances. Absent: 0. */
   readonly hashSalt?: number;
   /** The number of instances that balance over the same backends, including this one. Absent: 1. */
   readonly instances?: number;
-  now(): Micros;
-  /** Uniform in [0, 1), from this instance's own random stream. */
-  random(): number;
+  /**
+   * The number of this instance, from 0 and below `instances`. It stays the same after a restart. Every machine of a calling service has
+   * one, also while an autoscaler keeps it off. Absent: 0.
+   */
+  readonly index?: number;
   /** Whether the backend may get requests: not known to be down, ejected or draining. */
   available(backend: number): boolean;
   /** The number of requests in service or queued at the backend, as of this instance's last poll. Without polls, also those in transit to it. */
@@ -83,8 +90,6 @@ export interface BalancerEnvironment {
    * algorithm declares `sendsProbes`.
    */
   probe?(backend: number): void;
-  /** For the `metrics` of the algorithm. Absent only in a test's own environment. */
-  readonly record?: RecordMetric;
 }
 
 export interface Balancer {

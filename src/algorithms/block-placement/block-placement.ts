@@ -4,13 +4,15 @@
  */
 import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import { type RandomStream, randomInteger } from '../../core/random/random-stream.ts';
+import type { EnvironmentWith } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
-export interface BlockPlacement extends AlgorithmEntry {
+export interface BlockPlacement extends AlgorithmEntry, MeteredAlgorithm {
   /** `options`: with defaults filled in. */
   create(layout: BlockLayout, options: ParameterValues): BlockPlacer;
 }
 
-export interface BlockLayout {
+export interface BlockLayout extends EnvironmentWith<'random'> {
   /** Every data server, also those that join later. Rack names are unique over all zones. */
   readonly servers: readonly { readonly zone: string; readonly rack: string }[];
   /** The fragments of each block, at most the number of servers. */

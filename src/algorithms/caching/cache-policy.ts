@@ -5,6 +5,8 @@
  * its state in arrays. Sizes and the capacity have one unit: entries, where every size is 1, or bytes.
  */
 import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
+import type { EnvironmentWith } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 export interface Evictor {
   /** A key has entered the cache. The cache has made room for it before. `key` is an integer in [0, 2³²). */
@@ -17,15 +19,13 @@ export interface Evictor {
   evict(): number;
 }
 
-export interface CacheEnvironment {
+export interface CacheEnvironment extends EnvironmentWith<'random'> {
   readonly capacity: number;
   /** Depends on the seed, and is the same for all instances. Absent: 0. */
   readonly hashSalt?: number;
-  /** Uniform in [0, 1). */
-  random(): number;
 }
 
-export interface CachePolicy extends AlgorithmEntry {
+export interface CachePolicy extends AlgorithmEntry, MeteredAlgorithm {
   /** A full cache holds the most recently used keys, whatever it held before. */
   readonly keepsRecentKeys?: boolean;
   /** Called for every empty cache. `options`: validated, defaults filled in. */

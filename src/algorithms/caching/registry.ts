@@ -1,7 +1,7 @@
 /** The eviction policies of caches by name. Plug-ins add theirs before a scenario is read. */
 
-import { addToRegistry } from '../../core/add-to-registry.ts';
 import { builtInsByName } from '../../core/parameters.ts';
+import { addWithMetrics } from '../metric-registry.ts';
 import type { CachePolicy } from './cache-policy.ts';
 import { clock } from './clock.ts';
 import { fifo } from './fifo.ts';
@@ -17,4 +17,4 @@ export const cachePolicies: ReadonlyMap<string, CachePolicy> = policies;
 
 /** Registers `policy` under its name. Throws if the name is taken or a required member is missing. */
 export const registerCachePolicy = (policy: CachePolicy): void =>
-  addToRegistry(policies, policy, { called: 'a cache policy', needs: ['options', 'create(environment, options)'] });
+  addWithMetrics(policies, policy, { called: 'a cache policy', needs: ['options', 'create(environment, options)'] });

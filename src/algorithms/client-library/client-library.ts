@@ -10,6 +10,7 @@ import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 import type { EntryPoints } from '../replication/replication.ts';
 import type { PolicyRecorder } from '../request-policy.ts';
 import type { ConnectionAttempt, RetryCondition, RetrySpec, SharedConnectionSpec } from '../retry/call-policy.ts';
@@ -18,7 +19,7 @@ import type { PooledConnection } from '../retry/pooled-connection.ts';
 import type { Retrier } from '../retry/retry-policy.ts';
 import type { Value } from '../state-machine/key-value-command.ts';
 
-export interface ClientLibrary extends AlgorithmEntry {
+export interface ClientLibrary extends AlgorithmEntry, MeteredAlgorithm {
   /** Its messages may overtake each other, so each request can have a connection to itself. Absent: they share one, as between replicas. */
   readonly hasIndependentRequests?: boolean;
   /** It follows no redirects, so the store's replicas must forward requests. */

@@ -13,10 +13,12 @@ import type { Environment, Message, Process, ProcessId } from '../environment.ts
 import type { MeteredAlgorithm } from '../own-metrics.ts';
 import type { Membership, Role } from '../protocol-event.ts';
 
-/** Opaque to the protocol. `bytes` is its size in messages and on disk. */
+/** Its `data` is opaque to the protocol. `bytes` is its size in messages and on disk. */
 export interface Command {
   readonly data: unknown;
   readonly bytes: number;
+  /** The key that it writes, for protocols that look for conflicts. Absent: it may write any key. */
+  readonly key?: string;
 }
 
 /** A position in the replicated log. (index, term) names one proposal for ever. */
@@ -114,8 +116,11 @@ export interface Quiescence {
 
 export interface Consensus<M extends Message = Message, R = unknown> extends Process<M, R> {
   propose(command: Command): Proposal;
-  /** Starts a linearizable read; `token` comes back in `readReady` or `readFailed`, possibly before this returns. */
-  read(token: number): void;
+  /**
+   * Starts a linearizable read; `token` comes back in `readReady` or `readFailed`, possibly before this returns. Without `key`, it may
+   * read any key.
+   */
+  read(token: number, key?: string): void;
   changeMembership(change: MembershipChange): Proposal;
   transferLeadership(to: ProcessId): void;
   status(): ConsensusStatus;

@@ -10,6 +10,7 @@
 import type { CheckedAlgorithmEntry, ParameterValues, Range } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId, TimerId } from '../environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 /**
  * `suspected`: the peer may have failed, and can still refute the suspicion. `failed`: it is treated as gone.
@@ -18,7 +19,10 @@ import type { Environment, Message, ProcessId, TimerId } from '../environment.ts
 export type Standing = 'suspected' | 'failed' | 'cleared';
 
 export interface DetectorEnvironment
-  extends Pick<Environment, 'self' | 'incarnation' | 'now' | 'random' | 'setTimer' | 'cancelTimer' | 'send'> {
+  extends Pick<
+    Environment,
+    'self' | 'incarnation' | 'now' | 'random' | 'record' | 'setTimer' | 'cancelTimer' | 'send'
+  > {
   /** The other members, always in the same order. Each incarnation starts with all of them considered healthy. */
   readonly peers: readonly ProcessId[];
   /** The peers know only this member and not each other, as the machines of a control plane with a `pairwise` detector do. */
@@ -63,7 +67,7 @@ export interface DetectorGuarantees {
   readonly swim?: ParameterValues;
 }
 
-export interface DetectionAlgorithm extends CheckedAlgorithmEntry {
+export interface DetectionAlgorithm extends CheckedAlgorithmEntry, MeteredAlgorithm {
   /** It can judge each peer by the messages between the two alone, and so monitor peers that do not know each other. */
   readonly pairwise?: true;
   /** A member that is not partitioned hears from some peer at least this often. Default: every second. */

@@ -1,7 +1,7 @@
 /** The failure detectors by name. Plug-ins add theirs before a scenario is read. */
 
-import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
 import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
+import { addWithMetrics, whileWithMetrics } from '../metric-registry.ts';
 import type { DetectionAlgorithm } from './detector.ts';
 import { fixedTimeout } from './fixed-timeout.ts';
 import { lifeguard } from './lifeguard.ts';
@@ -15,7 +15,7 @@ export const detectionAlgorithms: ReadonlyMap<string, DetectionAlgorithm> = algo
 
 /** Registers `algorithm` under its name. Throws if the name is taken or a required member is missing. */
 export const registerDetection = (algorithm: DetectionAlgorithm): void =>
-  addToRegistry(algorithms, algorithm, {
+  addWithMetrics(algorithms, algorithm, {
     called: 'a failure detector',
     needs: ['options', 'create(environment, options)'],
   });
@@ -25,4 +25,4 @@ export const registerDetection = (algorithm: DetectionAlgorithm): void =>
  * returns.
  */
 export const withDetection = <T>(algorithm: DetectionAlgorithm, act: () => T): T =>
-  whileInRegistry(algorithms, algorithm, act);
+  whileWithMetrics(algorithms, algorithm, act);

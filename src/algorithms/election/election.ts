@@ -10,6 +10,7 @@
 import type { CheckedAlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, TimerId } from '../environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 import type { Scalar, Value } from '../state-machine/key-value-command.ts';
 
 /** A candidate's request to the store that holds the lock. */
@@ -30,7 +31,7 @@ export type LockAnswer =
   | { readonly status: 'unknown' };
 
 export interface CandidateEnvironment
-  extends Pick<Environment, 'now' | 'wallClock' | 'random' | 'setTimer' | 'cancelTimer'> {
+  extends Pick<Environment, 'now' | 'wallClock' | 'random' | 'record' | 'setTimer' | 'cancelTimer'> {
   /** Identifies this worker. It differs in each incarnation. */
   readonly identity: string;
   /** The name of the lock that the workers compete for. It is the prefix of all keys that belong to the lock. */
@@ -86,7 +87,7 @@ export interface Renewals {
   readonly timeout: Micros;
 }
 
-export interface ElectionRecipe extends CheckedAlgorithmEntry {
+export interface ElectionRecipe extends CheckedAlgorithmEntry, MeteredAlgorithm {
   /**
    * The recipe needs a store that expires sessions, that is, one with the lock-service state machine. Absent: any store
    * works.

@@ -1,7 +1,7 @@
 /** The election recipes by name. Plug-ins add theirs before a scenario is read. */
 
-import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
 import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
+import { addWithMetrics, whileWithMetrics } from '../metric-registry.ts';
 import { chubby } from './chubby.ts';
 import { clientGo } from './client-go.ts';
 import type { ElectionRecipe } from './election.ts';
@@ -14,9 +14,9 @@ export const electionRecipes: ReadonlyMap<string, ElectionRecipe> = recipes;
 
 /** Registers `recipe` under its name. Throws if the name is taken or a required member is missing. */
 export const registerElection = (recipe: ElectionRecipe): void =>
-  addToRegistry(recipes, recipe, { called: 'an election recipe', needs: ['options', 'create(environment, options)'] });
+  addWithMetrics(recipes, recipe, { called: 'an election recipe', needs: ['options', 'create(environment, options)'] });
 
 /**
  * Calls `act` with `recipe` registered, replacing any recipe of that name. The registration ends when `act` returns.
  */
-export const withElection = <T>(recipe: ElectionRecipe, act: () => T): T => whileInRegistry(recipes, recipe, act);
+export const withElection = <T>(recipe: ElectionRecipe, act: () => T): T => whileWithMetrics(recipes, recipe, act);

@@ -3,6 +3,8 @@
  * The placement driver decides when to split, merge, repair and drain, and carries the moves out.
  */
 import type { CheckedAlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
+import type { AlgorithmEnvironment } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 export interface StorageNode {
   /** Its position in `RangeLayout.nodes`. */
@@ -57,7 +59,10 @@ export interface RangePlacer {
   moveLeaders(layout: RangeLayout, limit: number): readonly RangeMove[];
 }
 
-export interface RangePlacement extends CheckedAlgorithmEntry {
-  /** Called at every start of a replica of the placement driver. `options` has the defaults filled in. */
-  create(options: ParameterValues): RangePlacer;
+export interface RangePlacement extends CheckedAlgorithmEntry, MeteredAlgorithm {
+  /**
+   * Called at every start of a replica of the placement driver. `options` has the defaults filled in. `environment` is absent only in a
+   * test's own call.
+   */
+  create(options: ParameterValues, environment?: AlgorithmEnvironment): RangePlacer;
 }

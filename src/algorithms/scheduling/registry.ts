@@ -1,7 +1,7 @@
 /** The scheduling algorithms by name. Plug-ins add theirs before a scenario is read. */
 
-import { addToRegistry } from '../../core/add-to-registry.ts';
 import { type BuiltIn, builtInsByName } from '../../core/parameters.ts';
+import { addWithMetrics } from '../metric-registry.ts';
 import { balancedAllocation } from './balanced-allocation.ts';
 import { bestFit } from './best-fit.ts';
 import { dominantResourceFairness } from './dominant-resource-fairness.ts';
@@ -31,7 +31,7 @@ export const schedulingAlgorithms: ReadonlyMap<string, SchedulingAlgorithm> = al
 
 /** Registers `algorithm` under its name. Throws if the name is taken or a required member is missing. */
 export const registerScheduling = (algorithm: SchedulingAlgorithm): void =>
-  addToRegistry(algorithms, algorithm, {
+  addWithMetrics(algorithms, algorithm, {
     called: 'a scheduling algorithm',
     needs: ['options', 'create(environment, options)'],
   });

@@ -7,6 +7,8 @@
  */
 import type { AlgorithmEntry, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
+import type { EnvironmentWith } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 /** Amounts by kind of resource, in the same order everywhere. Sums are exact for integers. */
 export type Resources = readonly number[];
@@ -59,14 +61,12 @@ export interface Scheduler {
   next(now: Micros): Placement | undefined;
 }
 
-export interface SchedulerEnvironment {
+export interface SchedulerEnvironment extends EnvironmentWith<'random'> {
   /** The capacity of each machine, by id. */
   readonly machines: readonly Resources[];
-  /** Uniform in [0, 1). */
-  random(): number;
 }
 
-export interface SchedulingAlgorithm extends AlgorithmEntry {
+export interface SchedulingAlgorithm extends AlgorithmEntry, MeteredAlgorithm {
   /** `options`: validated, defaults filled in. */
   create(environment: SchedulerEnvironment, options: ParameterValues): Scheduler;
 }

@@ -18,7 +18,11 @@ export const serviceKinds: ReadonlyMap<string, ServiceKind> = kinds;
 
 /** Must be called before the first scenario is parsed. Throws if the name is taken. */
 export function addServiceKind(kind: ServiceKind): void {
-  addToRegistry(kinds, kind, { called: 'a kind of service', needs: ['nodes(spec)', 'install(spec, context)'] });
+  addToRegistry(kinds, kind, {
+    called: 'a kind of service',
+    needs: ['nodes(spec)', 'install(spec, context)'],
+    hasMetrics: true,
+  });
   for (const family of [kind.metrics ?? [], kind.moreMetrics ?? []].flat()) addMetricFamily(family);
   for (const invariant of kind.invariants ?? []) registerInvariant(invariant);
   for (const action of kind.repairActions ?? []) registerRepairAction(action);

@@ -323,6 +323,7 @@ export const compileScenario = (
   const channels =
     places &&
     compileChannels(draft, faults, { services: known, clients: clients ?? [], clientNames, runPeriod, reporter });
+  const controlPlane = compileControlPlane(draft.controlPlane, services ?? [], repair !== undefined);
   const metrics = knownMetrics(
     measuredClients(draft, clients ?? [], known),
     measuredServices(known, jobs ?? [], draft.controlPlane),
@@ -337,7 +338,14 @@ export const compileScenario = (
       ...(draft.countMessages ? (services ?? []).flatMap(trafficMetrics) : []),
       ...(channels?.metrics ?? []),
       ...(clients ?? []).flatMap(endpointMetrics),
-      ...policyMetricNames(services ?? [], clients ?? []),
+      ...policyMetricNames({
+        ...gated?.parts,
+        services: services ?? [],
+        clients: clients ?? [],
+        monitoring,
+        repair,
+        controlPlane,
+      }),
       ...regionMetrics({ services: services ?? [], clients: clients ?? [], topology: places ?? { nodes: [] } }),
     ],
   );
@@ -375,7 +383,6 @@ export const compileScenario = (
     compare(undefined);
     return { scenario: undefined, metrics };
   }
-  const controlPlane = compileControlPlane(draft.controlPlane, services, repair !== undefined);
   const machines = [
     ...places.nodes,
     ...clientMachines(

@@ -1,4 +1,7 @@
 /** The names `policies.<owner>.<metric>` that a scenario has. */
+
+import { alertingRules } from '../../algorithms/alerting/registry.ts';
+import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { hedgePolicies } from '../../algorithms/hedging/registry.ts';
 import type { MeteredAlgorithm } from '../../algorithms/own-metrics.ts';
 import type { RequestPolicy } from '../../algorithms/request-policy.ts';
@@ -6,9 +9,13 @@ import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { retryPolicies } from '../../algorithms/retry/registry.ts';
 import { declarationOf, namesOf as namesInFamily } from '../../engine/measure/metric-family.ts';
 import { policyFamily } from '../../engine/measure/policy-metrics.ts';
+import { CONTROL_PLANE } from '../../engine/service-runtime/control-plane/install-control-plane.ts';
+import { watchesService } from '../../engine/service-runtime/monitoring/alert-watch.ts';
+import type { AlertSpec } from '../../engine/service-runtime/monitoring/monitoring.ts';
 import { allCallsOf } from '../../engine/service-runtime/registry.ts';
+import { repairActions } from '../../engine/service-runtime/repair/actions.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
-import type { ClientSpec } from '../../engine/workload/client.ts';
+import type { Scenario } from '../scenario.ts';
 import { formatOf } from '../service-formats.ts';
 
 const namesOf = (owner: string, policies: readonly (MeteredAlgorithm | undefined)[]): string[] =>
@@ -30,9 +37,31 @@ const policiesAt = (service: ServiceSpec): (MeteredAlgorithm | undefined)[] => [
 
 const algorithmsOf = (service: ServiceSpec) => formatOf(service).meteredAlgorithms?.(service) ?? [];
 
-export const policyMetricNames = (services: readonly ServiceSpec[], clients: readonly ClientSpec[]): string[] => [
-  ...clients.flatMap((client) => namesOf(client.name, policiesOf(client))),
-  ...services.flatMap((service) => namesOf(service.name, [...algorithmsOf(service), ...policiesAt(service)])),
+export const rulesOf = (alerts: readonly AlertSpec[] = []): (MeteredAlgorithm | undefined)[] =>
+  alerts.map(({ rule }) => alertingRules.get(rule));
+
+type MeteredParts = Pick<Scenario, 'services' | 'clients' | 'monitoring' | 'repair' | 'controlPlane' | 'configChanges'>;
+
+const alertsOn = ({ monitoring, configChanges = [] }: MeteredParts, service: string): AlertSpec[] => [
+  ...(monitoring?.alerts ?? []).filter((alert) => watchesService(alert, service)),
+  ...configChanges.flatMap(({ target, analysis }) => (target === service && analysis?.alerts) || []),
+];
+
+const controlPlaneAlgorithms = ({ controlPlane, repair = [] }: MeteredParts): (MeteredAlgorithm | undefined)[] => [
+  controlPlane?.detection && detectionAlgorithms.get(controlPlane.detection.detector),
+  ...repair.flatMap((rule) => rule.do.map(({ name }) => repairActions.get(name))),
+];
+
+export const policyMetricNames = (parts: MeteredParts): string[] => [
+  ...parts.clients.flatMap((client) => namesOf(client.name, policiesOf(client))),
+  ...parts.services.flatMap((service) =>
+    namesOf(service.name, [
+      ...algorithmsOf(service),
+      ...policiesAt(service),
+      ...rulesOf(alertsOn(parts, service.name)),
+    ]),
+  ),
+  ...namesOf(CONTROL_PLANE, controlPlaneAlgorithms(parts)),
 ];
 
 /** A metric that two algorithms of the service declare, so that their values would be mixed. */

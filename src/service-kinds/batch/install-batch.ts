@@ -4,6 +4,7 @@ import { schedulingAlgorithms } from '../../algorithms/scheduling/registry.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { World } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { hostedEnvironment } from '../../engine/service-runtime/hosted-environment.ts';
 import type { BatchSpec, SubmittedJob } from './batch.ts';
 import { BatchManager, type TaskCounts } from './batch-manager.ts';
 import { createBatchObserver } from './batch-observer.ts';
@@ -53,7 +54,7 @@ export function installBatch(
   if (algorithm === undefined) throw new RangeError(`unknown scheduling algorithm: ${spec.scheduler}`);
   const machines = nodes.map((node, i) => [cluster.topology.nodes[node].machine.cores, memory[i]]);
   const random = randomStream(seed, `scheduler/${name}`);
-  const scheduler = algorithm.create({ machines, random }, options);
+  const scheduler = algorithm.create({ ...hostedEnvironment(kernel, name, algorithm, random), machines }, options);
   const observer = createBatchObserver(kernel, trace, name);
 
   const executors: ProcessId[] = [];

@@ -86,7 +86,7 @@ function declarationsOf(metrics: NonNullable<KindDeclaration['metrics']>): Metri
 }
 
 function kindOfServers(definition: ServiceKindDefinition): Kind {
-  checkMembers(definition, { called: CALLED, needs: ['server(host)'] });
+  checkMembers(definition, { called: CALLED, needs: ['server(host)'], hasMetrics: true });
   return customKind(definition, {
     entries: ({ nodes }) => [...nodes.keys()],
     install: (spec, context) => installCustom(definition, spec, context),

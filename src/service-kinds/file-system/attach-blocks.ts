@@ -63,7 +63,7 @@ export function attachBlocks(
   leader: () => NodeId | undefined,
 ): AttachedBlocks {
   const places = spec.nodes.map((node) => cluster.topology.nodes[node]);
-  const layer = new BlockLayer(spec, places, seed, hardwareOf(spec, cluster));
+  const layer = new BlockLayer(spec, places, seed, hardwareOf(spec, cluster), kernel);
   const serverOf = new Map(spec.nodes.map((node, server) => [node, server]));
   const { voters } = spec.metadata;
   const changedNodes = new Set<NodeId>();

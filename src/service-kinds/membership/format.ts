@@ -1,5 +1,6 @@
 /** Services of kind `membership` in scenario files. */
 
+import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { serviceNodes } from '../../scenario/compile/service-context.ts';
 import { optional, record } from '../../scenario/decode/record.ts';
 import type { Decoded } from '../../scenario/decode/shape.ts';
@@ -29,6 +30,7 @@ export const membershipFormat: ServiceFormat<MembershipSpec, Decoded<ReturnType<
   placeholder: '<members>',
   distinctiveKeys: ['detector'],
   minimal: 'members: {kind: membership, detector: swim}',
+  meteredAlgorithms: ({ detector }) => [detectionAlgorithms.get(detector)],
   shape: membershipShape,
   compile: ({ name, key, draft: { kind, nodes, detector, transport, messageCost } }, { places, reporter }) => ({
     kind,

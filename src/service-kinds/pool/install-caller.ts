@@ -3,6 +3,7 @@
 import { balancingAlgorithms, meteredBalancer } from '../../algorithms/balancing/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
 import { hashSaltOf } from '../../core/random/hash-salt.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { World } from '../../engine/cluster/cluster.ts';
@@ -22,6 +23,8 @@ export interface CallerPlace {
   /** To which its process belongs. */
   readonly service: string;
   readonly node: NodeId;
+  /** Which of the balancers of a client's machine it is. Default: 0. */
+  readonly instance?: number;
   readonly policy: CallPolicy;
   readonly target: PoolSpec;
   /** Asked for when the process starts. */
@@ -35,6 +38,17 @@ export interface InstalledCaller {
   readonly living: PoolCaller | undefined;
 }
 
+/** By simulation and pool: the numbers of its balancers. */
+const numbers = new WeakMap<World['kernel'], Map<string, Map<string, number>>>();
+
+/** Numbers a pool's balancers in the order of installation. The callers of one service on one machine count as one. */
+function numberOf(kernel: World['kernel'], { target, service, node, instance = 0 }: CallerPlace): number {
+  const byPool = numbers.get(kernel) ?? new Map<string, Map<string, number>>();
+  numbers.set(kernel, byPool);
+  const known = getOrCreate(byPool, target.name, () => new Map<string, number>());
+  return getOrCreate(known, `${service}/${node}/${instance}`, () => known.size);
+}
+
 /** Before `cluster.boot`. */
 export function installCaller({ cluster, kernel, trace }: World, place: CallerPlace): InstalledCaller {
   const { name, service, node, policy, target, seed } = place;
@@ -44,6 +58,7 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
     backoff: randomStream(seed, `retry/${name}`),
     phase: randomStream(seed, `phase/${name}`),
   };
+  const number = numberOf(kernel, place);
   const recorder = policyMetersOf(kernel).recorderOf(service);
   const balancer = balancingAlgorithms.get(target.routing.balancer);
   const recordOfBalancer =
@@ -69,6 +84,8 @@ export function installCaller({ cluster, kernel, trace }: World, place: CallerPl
           routing: target.routing,
           policy,
           zone,
+          // Callers outside the scenario's calls, such as an access check, are not counted among the balancers.
+          index: number % Math.max(1, pool.balancerCount),
           hashSalt: hashSaltOf(seed),
           distance: distancesFrom(cluster.topology, zone),
           reachable: (server) => cluster.connected(node, nodeOf(server)),

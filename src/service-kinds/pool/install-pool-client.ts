@@ -92,6 +92,7 @@ function installMachine(
         name: `${client}@${zone}${index === 0 ? '' : `#${index + 1}`}`,
         service: client,
         node,
+        instance: index,
         policy: spec,
         target: pool.spec,
         pool: () => pool,

@@ -12,6 +12,7 @@ import type { Cluster } from '../../engine/cluster/cluster.ts';
 import type { ConnectionPlan } from '../../engine/cluster/network/endpoint.ts';
 import type { Topology } from '../../engine/cluster/topology.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import { connectionPlanOf } from '../../engine/service-runtime/calls/connection-plan.ts';
 import { hasRoute } from '../../engine/service-runtime/calls/store-routes.ts';
 import { tryConnection } from '../../engine/service-runtime/calls/try-connection.ts';
@@ -75,7 +76,8 @@ export function replicasNear(cluster: Cluster, client: ProcessId, replicas: read
 /** Throws a RangeError for an unknown client library. */
 export function storeClients(context: StoreContext, replicas: ReplicaSet): StoreClients {
   const { cluster, spec } = context;
-  const createLibrary = clientFactory(spec.clientLibrary);
+  const recorder = policyMetersOf(context.kernel).recorderOf(spec.shard?.store ?? spec.name);
+  const createLibrary = clientFactory(spec.clientLibrary, recorder);
   const scheme = replicationSchemes.get(spec.consensus);
   const entryPoints = entryPointsOf(spec);
   const clients = new Set<ProcessId>();

@@ -80,7 +80,7 @@ export function createStoreReplica(
     if (command.op === 'read') {
       const token = requests.addRead(from, request);
       if (readsAnywhere && !isMember()) callbacks.readFailed(token);
-      else consensus.read(token);
+      else consensus.read(token, command.key);
       return;
     }
     observer.proposed(command);
@@ -123,4 +123,8 @@ export function createStoreReplica(
 }
 
 /** A request's size stands for that of its entry: both hold the command and a few numbers. */
-const logCommand = (command: KeyValueCommand): Command => ({ data: command, bytes: requestBytes(command) });
+const logCommand = (command: KeyValueCommand): Command => ({
+  data: command,
+  bytes: requestBytes(command),
+  key: command.key,
+});

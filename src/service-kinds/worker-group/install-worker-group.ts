@@ -14,6 +14,7 @@ import { randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Cluster, World } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
+import { policyMetersOf } from '../../engine/measure/policy-metrics.ts';
 import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
 import { createStoreCaller, type StoreCaller } from '../replicated-store/store-caller.ts';
 import { installReleaseOnStop } from './release-on-stop.ts';
@@ -65,6 +66,7 @@ export function installWorkerGroup(
   const { store, storageNode, seed } = parts;
   const recipe = electionRecipes.get(spec.election);
   if (recipe === undefined) throw new RangeError(`unknown election recipe: ${spec.election}`);
+  const record = policyMetersOf(kernel).recordOf(spec.name, recipe);
   const writeEvery = createDistribution(spec.writeEvery);
   const workers: (Worker | undefined)[] = nodes.map(() => undefined);
 
@@ -112,7 +114,7 @@ export function installWorkerGroup(
             isReading = request.op === 'read';
             ask(call, request, timeout);
           },
-          create: (own) => recipe.create(own, spec.options),
+          create: (own) => recipe.create({ ...own, record }, spec.options),
           pause: () => Math.max(1, Math.round(writeEvery.sample(writes))),
         });
         workers[number] = worker;

@@ -1,6 +1,7 @@
 /** Conformance tests for alerting rules, on generated service metrics as a monitoring system would see them. */
 import * as fc from 'fast-check';
 import { type AlertingRule, type MonitoredService, WHOLE_SERVICE } from '../../algorithms/alerting/alerting.ts';
+import { detachedEnvironment } from '../../algorithms/inert-environment.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
 
@@ -55,21 +56,23 @@ export function checkAlertingRule(rule: AlertingRule, options: ConformanceOption
         demand(Number.isFinite(window) && window >= 0, `its window is ${window} µs`);
       }),
       elements: fc.property(values, services, (chosen, service) => {
-        const elements = rule.create(chosen, OBJECTIVE).holds(service);
+        const elements = rule.create(chosen, OBJECTIVE, detachedEnvironment(rule)).holds(service);
         const known = [WHOLE_SERVICE, ...service.silent(), ...service.answering()];
         const stranger = elements.find((element) => !known.includes(element));
         demand(stranger === undefined, `it fires for ${stranger}, which is not a node of the service`);
         demand(new Set(elements).size === elements.length, 'it fires for the same element twice');
       }),
       explanation: fc.property(values, services, (chosen, service) => {
-        const expression = rule.create(chosen, OBJECTIVE);
+        const expression = rule.create(chosen, OBJECTIVE, detachedEnvironment(rule));
         for (const element of expression.holds(service)) {
           const text = expression.explain(service, element);
           demand(typeof text === 'string' && /^.+$/.test(text), `it explains itself by ${JSON.stringify(text)}`);
         }
       }),
       repeatability: fc.property(values, services, (chosen, service) => {
-        const [once, again] = [1, 2].map(() => rule.create(chosen, OBJECTIVE).holds(service).join());
+        const [once, again] = [1, 2].map(() =>
+          rule.create(chosen, OBJECTIVE, detachedEnvironment(rule)).holds(service).join(),
+        );
         demand(once === again, 'it gave a different result for the same input');
       }),
     },

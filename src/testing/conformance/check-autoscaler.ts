@@ -7,7 +7,8 @@ import type {
   ScalingDecision,
   ScalingObservation,
 } from '../../algorithms/autoscaling/autoscaler.ts';
-import { checkingRecord, checkMetrics } from '../../algorithms/metric-registry.ts';
+import { detachedEnvironment } from '../../algorithms/inert-environment.ts';
+import { checkMetrics } from '../../algorithms/metric-registry.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../core/time.ts';
 import { type AutoscalerConformanceOptions, autoscalerSweep } from './autoscaler-sweep.ts';
@@ -83,7 +84,7 @@ export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: Autosc
       const autoscaler = algorithm.create(
         usualValues(algorithm.options, options.options),
         { min: 1, max: 10 },
-        { record: checkingRecord(algorithm) },
+        detachedEnvironment(algorithm),
       );
       for (let look = 0; look < 5; look++) {
         const { replicas, request } = autoscaler.decide({ now: look * MINUTE, replicas: 4, instances: [UNSEEN] });
@@ -118,7 +119,7 @@ function play(
   limits: ReplicaBounds,
   script: Looks,
 ): readonly ScalingDecision[] {
-  const autoscaler = algorithm.create(options, limits, { record: checkingRecord(algorithm) });
+  const autoscaler = algorithm.create(options, limits, detachedEnvironment(algorithm));
   let now = -10 * MINUTE;
   let replicas = limits.min;
   return script.map((look) => {

@@ -111,7 +111,7 @@ function play(proxy: FakeProxy, first: readonly Backend[], script: readonly Step
   for (const step of script) {
     proxy.now += 100;
     if (step.do === 'request') {
-      const backend = balancer.pick({ key: step.key, session: step.session });
+      const backend = proxy.pick({ key: step.key, session: step.session });
       demandAvailable(backend, backends.length, unavailable);
       picked.push(backend);
       if (backend >= 0) {

@@ -1,6 +1,7 @@
 /** Conformance tests for block placement policies, on arbitrary clusters. The built-in policies pass the same tests. */
 import * as fc from 'fast-check';
 import type { BlockPlacement } from '../../algorithms/block-placement/block-placement.ts';
+import { detachedEnvironment } from '../../algorithms/inert-environment.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { optionValues } from './option-values.ts';
@@ -27,7 +28,7 @@ function placeBlocks(policy: BlockPlacement, options: ParameterValues, { servers
   const random = randomStream(rest.seed, 'placement');
   const width = Math.min(rest.width, servers.length);
   const places = servers.map(({ zone, rack }) => ({ zone: `z${zone}`, rack: `z${zone}/r${rack}` }));
-  const placer = policy.create({ servers: places, width, random }, options);
+  const placer = policy.create({ ...detachedEnvironment(policy), servers: places, width, random }, options);
   const choices: number[] = [];
   const add = (holders: readonly number[], lost?: number): number[] => {
     const isEligible = (server: number): boolean =>

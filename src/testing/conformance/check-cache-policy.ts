@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import { BoundedCache } from '../../algorithms/caching/bounded-cache.ts';
 import type { CachePolicy, Evictor } from '../../algorithms/caching/cache-policy.ts';
+import { detachedEnvironment } from '../../algorithms/inert-environment.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { optionValues } from './option-values.ts';
@@ -49,7 +50,11 @@ function drive(
     ...policy,
     create: (environment, values) => checked(policy.create(environment, values)),
   };
-  const cache = new BoundedCache(watched, options, { capacity, random: randomStream(1, 'cache') });
+  const cache = new BoundedCache(watched, options, {
+    ...detachedEnvironment(policy),
+    capacity,
+    random: randomStream(1, 'cache'),
+  });
   for (const { op, key } of all) {
     if (op === 'invalidate') cache.delete(key);
     else if (cache.lookup(key) < 0) cache.insert(key, 1 + (key % largestEntry));

@@ -16,6 +16,7 @@ import {
   type StoreResponse,
 } from '../../algorithms/client-library/store-messages.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import { checkingRecord } from '../../algorithms/metric-registry.ts';
 import { applyKeyValue, createKeyValueState, readKeyValue } from '../../algorithms/state-machine/key-value.ts';
 import { deepEqual } from '../../core/deep-equal.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
@@ -198,6 +199,7 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
     },
     storage: { append() {}, rewrite() {}, sync() {} },
     observe() {},
+    record: checkingRecord(library),
     halt() {},
   };
   const plan: ClientPlan = {

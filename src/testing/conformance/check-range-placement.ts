@@ -1,5 +1,6 @@
 /** Conformance tests for the placement policies of sharded stores, on arbitrary clusters. */
 import * as fc from 'fast-check';
+import { detachedEnvironment } from '../../algorithms/inert-environment.ts';
 import { brokenMoveRule } from '../../algorithms/range-placement/parts/move-rules.ts';
 import type {
   PlacedRange,
@@ -43,14 +44,14 @@ export function checkRangePlacement(policy: RangePlacement, options: Conformance
     candidates: fc.property(values, clusters, (chosen, size) => {
       const layout = drawLayout(size);
       const candidates = layout.nodes.filter(({ isEligible }) => isEligible).slice(-size.limit);
-      const node = policy.create(chosen).chooseNode(candidates, layout);
+      const node = policy.create(chosen, detachedEnvironment(policy)).chooseNode(candidates, layout);
       demand(
         candidates.some(({ id }) => id === node?.id),
         `it chooses ${JSON.stringify(node)}, which is no candidate`,
       );
     }),
     moves: fc.property(values, clusters, (chosen, size) => {
-      const placer = policy.create(chosen);
+      const placer = policy.create(chosen, detachedEnvironment(policy));
       const layout = drawLayout(size);
       const before = drawLayout(size);
       const broken =
@@ -60,7 +61,7 @@ export function checkRangePlacement(policy: RangePlacement, options: Conformance
       demand(deepEqual([layout.nodes, layout.ranges], [before.nodes, before.ranges]), 'it changes the layout');
     }),
     convergence: fc.property(values, clusters, (chosen, size) => {
-      const placer = policy.create(chosen);
+      const placer = policy.create(chosen, detachedEnvironment(policy));
       let layout = drawLayout(size);
       for (let round = 0; round < ROUNDS_MAX; round++) {
         const replicas = placer.moveReplicas(layout, size.limit);
@@ -73,7 +74,7 @@ export function checkRangePlacement(policy: RangePlacement, options: Conformance
     }),
     repeatability: fc.property(values, clusters, (chosen, size) => {
       const [first, second] = [0, 1].map(() => {
-        const placer = policy.create(chosen);
+        const placer = policy.create(chosen, detachedEnvironment(policy));
         const layout = drawLayout(size);
         return [placer.moveReplicas(layout, size.limit), placer.moveLeaders(layout, size.limit)];
       });

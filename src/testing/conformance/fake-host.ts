@@ -1,4 +1,6 @@
 /** A host that executes a scheduler's decisions, tracks the cluster's state independently, and checks every step. */
+
+import { detachedEnvironment } from '../../algorithms/inert-environment.ts';
 import type {
   Resources,
   RunningTask,
@@ -49,7 +51,10 @@ export function fakeHost(
   seed = 1,
 ): FakeHost {
   const random = randomStream(seed, 'scheduler');
-  const scheduler = algorithm.create({ machines, random }, defaultValues(algorithm.options, options));
+  const scheduler = algorithm.create(
+    { ...detachedEnvironment(algorithm), machines, random },
+    defaultValues(algorithm.options, options),
+  );
   const up = machines.map(() => true);
   const waiting = new Map<number, WaitingTask>();
   const running = new Map<number, RunningTask>();

@@ -10,6 +10,7 @@ import { balancingAlgorithms, meteredBalancer } from '../../algorithms/balancing
 import { checkingRecord } from '../../algorithms/metric-registry.ts';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
+import { MILLISECOND } from '../../core/time.ts';
 
 export interface FakeProxy {
   readonly balancer: Balancer;
@@ -39,6 +40,7 @@ export function fakeProxy(
   const environment: BalancerEnvironment = {
     zone,
     instances,
+    index: 0,
     now: () => proxy.now,
     random: () => {
       proxy.draws++;
@@ -54,7 +56,10 @@ export function fakeProxy(
     instanceShare: (name) => proxy.shares?.[name] ?? 1 / 3,
   };
   const balancer = found.create(environment, defaultValues(found.options, options));
-  return Object.assign(proxy, { balancer, pick: ({ key = 0, session = -1 } = {}) => balancer.pick({ key, session }) });
+  return Object.assign(proxy, {
+    balancer,
+    pick: (request = {}) => balancer.pick({ key: 0, session: -1, work: MILLISECOND, priority: 0, ...request }),
+  });
 }
 
 /** Backends named b0, b1, …, in zones a, b, c in turn. */

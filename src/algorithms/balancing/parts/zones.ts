@@ -43,6 +43,7 @@ export function createZoneView(
       zone: environment.zone,
       hashSalt: environment.hashSalt,
       instances: environment.instances,
+      index: environment.index,
       record: (metric, value) => environment.record?.(metric, value),
       now: () => environment.now(),
       random: () => environment.random(),

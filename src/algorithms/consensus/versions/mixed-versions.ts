@@ -164,7 +164,7 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
         stopping: () => consensus.stopping?.(),
         computed: (token) => consensus.computed?.(token),
         propose: (command) => consensus.propose(command),
-        read: (token) => consensus.read(token),
+        read: (token, key) => consensus.read(token, key),
         changeMembership: (change) => consensus.changeMembership(change),
         transferLeadership: (to) => consensus.transferLeadership(to),
         status: () => ({

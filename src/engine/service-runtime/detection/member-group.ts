@@ -17,6 +17,7 @@ import { requireSynchronous } from '../../cluster/require-synchronous.ts';
 import type { Transport } from '../../cluster/topology.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { policyMetersOf } from '../../measure/policy-metrics.ts';
 import type { CheckedMember } from '../../verify/checked-service.ts';
 
 /** A failure detector, and how its messages travel. */
@@ -78,6 +79,7 @@ export interface MemberGroup extends MembershipGroup {
 export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: MemberGroupSpec, seed: number): MemberGroup {
   const algorithm = detectionAlgorithms.get(spec.detector);
   if (algorithm === undefined) throw new RangeError(`unknown failure detector: ${spec.detector}`);
+  const record = policyMetersOf(kernel).recordOf(spec.name, algorithm);
   let sent: (time: Micros, bytes: number) => void = () => {};
   const living = new Map<NodeId, Detector>();
   const running = new Map<NodeId, CheckedMember>();
@@ -114,6 +116,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
           hashSalt: hashSaltOf(seed),
           now: () => host.now(),
           random: () => host.random(),
+          record,
           setTimer: (timer, delay) => host.setTimer(timer, delay),
           cancelTimer: (timer) => host.cancelTimer(timer),
           send(to, message, bytes) {

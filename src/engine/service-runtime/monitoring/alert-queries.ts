@@ -1,6 +1,7 @@
 /** What an alert asks of its service. It is found by evaluating the rule, which works for the rules of plug-ins too. */
 import type { MonitoredService } from '../../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../../algorithms/alerting/registry.ts';
+import { detachedEnvironment } from '../../../algorithms/inert-environment.ts';
 import type { Micros } from '../../../core/time.ts';
 import { watchesService } from './alert-watch.ts';
 import type { AlertSpec, MonitoringSpec } from './monitoring.ts';
@@ -32,7 +33,8 @@ export function holdsWith(
     answering: () => (ask('up') > 0 ? [0] : []),
     nameOf: String,
   };
-  return (alertingRules.get(rule)?.create(options, objective).holds(service).length ?? 0) > 0;
+  const found = alertingRules.get(rule);
+  return (found?.create(options, objective, detachedEnvironment(found)).holds(service).length ?? 0) > 0;
 }
 
 /** With repetitions. A condition of several terms may stop at the first, so low and high values are tried. */

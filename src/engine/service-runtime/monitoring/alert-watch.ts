@@ -1,7 +1,15 @@
 /** One alert as it watches one service: evaluates its rule, and predicts what it would do while the cluster is idle. */
 import { type AlertChange, type ElementState, trackAlertStates } from '../../../algorithms/alerting/alert-states.ts';
-import type { AlertElement, AlertExpression, MonitoredService } from '../../../algorithms/alerting/alerting.ts';
+import type {
+  AlertElement,
+  AlertExpression,
+  AlertingRule,
+  MonitoredService,
+} from '../../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../../algorithms/alerting/registry.ts';
+import type { AlgorithmEnvironment } from '../../../algorithms/algorithm-environment.ts';
+import { detachedEnvironment } from '../../../algorithms/inert-environment.ts';
+import type { RecordMetric } from '../../../algorithms/own-metrics.ts';
 import type { Micros } from '../../../core/time.ts';
 import { type IdleRanges, idleViews } from './idle-views.ts';
 import type { AlertSpec, MonitoringSpec } from './monitoring.ts';
@@ -17,18 +25,25 @@ export class AlertWatch {
   private readonly reads: 'requests' | 'load' | 'machines';
   /** The elements that are pending or firing. */
   private states = new Map<AlertElement, ElementState>();
+  /** False while the rule is asked for a prediction. */
+  private isEvaluating = false;
 
   constructor(
     alert: AlertSpec,
     monitor: ServiceMonitor,
     objective: MonitoringSpec['objective'],
     schedule: MonitoringSchedule,
+    environmentOf: (rule: AlertingRule) => AlgorithmEnvironment = detachedEnvironment,
   ) {
     const rule = ruleOf(alert);
     this.alert = alert;
     this.monitor = monitor;
     this.schedule = schedule;
-    this.expression = rule.create(alert.options, objective);
+    const environment = environmentOf(rule);
+    const record: RecordMetric = (metric, value) => {
+      if (this.isEvaluating) environment.record(metric, value);
+    };
+    this.expression = rule.create(alert.options, objective, { ...environment, record });
     // Lets the monitor learn what the rule reads (`readsCpu`) before any time is skipped.
     this.expression.holds(monitor);
     this.window = rule.window(alert.options);
@@ -41,7 +56,10 @@ export class AlertWatch {
     const sample = lastTick(scrapes, at - delay);
     if (sample < scrapes.phase) return;
     this.monitor.showAt(sample, at - delay - sample);
-    trackAlertStates(this.states, this.expression.holds(this.monitor), at, this.alert, changed);
+    this.isEvaluating = true;
+    const elements = this.expression.holds(this.monitor);
+    this.isEvaluating = false;
+    trackAlertStates(this.states, elements, at, this.alert, changed);
   }
 
   explain(element: AlertElement): string {

@@ -7,10 +7,12 @@
  */
 
 import type { RandomStream } from '../../../core/random/random-stream.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { World } from '../../cluster/cluster.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { hostedEnvironment } from '../hosted-environment.ts';
 import { AlertWatch, watchesService } from './alert-watch.ts';
 import { extrapolateMonitoring, type MonitoringPace, type MonitoringTimers } from './extrapolate-monitoring.ts';
 import type { IdleRanges } from './idle-views.ts';
@@ -56,7 +58,12 @@ export function installMonitoring(
   const watches = spec.alerts.flatMap((alert) =>
     [...monitors.values()]
       .filter(({ name }) => watchesService(alert, name))
-      .map((monitor) => new AlertWatch(alert, monitor, spec.objective, schedule)),
+      .map(
+        (monitor) =>
+          new AlertWatch(alert, monitor, spec.objective, schedule, (rule) =>
+            hostedEnvironment(kernel, monitor.name, rule, randomStream(seed, `alert/${alert.name}/${monitor.name}`)),
+          ),
+      ),
   );
   const { suspend, resume, restart, nextEvaluation } = startTimers(kernel, trace, schedule, collector, watches);
 

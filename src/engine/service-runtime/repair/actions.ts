@@ -1,6 +1,8 @@
 /** The registry of repair actions, by name. Plug-ins add theirs before a scenario is read. */
 
-import { addToRegistry, whileInRegistry } from '../../../core/add-to-registry.ts';
+import type { AlgorithmEnvironment } from '../../../algorithms/algorithm-environment.ts';
+import { addWithMetrics, whileWithMetrics } from '../../../algorithms/metric-registry.ts';
+import type { MeteredAlgorithm } from '../../../algorithms/own-metrics.ts';
 import { constantSpec, type DistributionSpec } from '../../../core/distributions/distribution.ts';
 import type { Parameters } from '../../../core/parameters.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
@@ -20,8 +22,8 @@ export interface RepairWorld {
   now(): Micros;
 }
 
-/** One repair that an action is asked to perform. */
-export interface RepairOrder {
+/** One repair that an action is asked to perform. The members of `AlgorithmEnvironment` are absent only in a test's own order. */
+export interface RepairOrder extends Partial<AlgorithmEnvironment> {
   /** One machine, or all machines of a service if the signal does not identify the broken one. */
   readonly nodes: readonly NodeId[];
   readonly world: RepairWorld;
@@ -31,7 +33,7 @@ export interface RepairOrder {
   done(cured?: readonly number[]): void;
 }
 
-export interface RepairAction {
+export interface RepairAction extends MeteredAlgorithm {
   /** Kebab-case, as scenarios write it. */
   readonly name: string;
   readonly summary: string;
@@ -125,7 +127,7 @@ export const repairActions: ReadonlyMap<string, RepairAction> = actions;
 
 /** Makes `action` known by its name. Throws if the name is taken, or if something is missing in it. */
 export const registerRepairAction = (action: RepairAction): void =>
-  addToRegistry(actions, action, { called: 'a repair action', needs: ['options', 'run(order)'] });
+  addWithMetrics(actions, action, { called: 'a repair action', needs: ['options', 'run(order)'] });
 
 /** Calls `act` while `action` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
-export const withRepairAction = <T>(action: RepairAction, act: () => T): T => whileInRegistry(actions, action, act);
+export const withRepairAction = <T>(action: RepairAction, act: () => T): T => whileWithMetrics(actions, action, act);

@@ -9,12 +9,16 @@
  * Every pending step is a scheduled event, so time skipping never passes one.
  */
 
+import type { AlgorithmEnvironment } from '../../../algorithms/algorithm-environment.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
 import { MINUTE, type Micros } from '../../../core/time.ts';
 import type { Cluster, World } from '../../cluster/cluster.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId, RepairObservation } from '../../kernel/observation.ts';
 import type { EventHandle } from '../../kernel/queue/event-queue.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { CONTROL_PLANE } from '../control-plane/install-control-plane.ts';
+import { hostedEnvironment } from '../hosted-environment.ts';
 import type { RepairAction, RepairWorld } from './actions.ts';
 import { type RepairRule, SIGNALS } from './repair.ts';
 import type { RepairPolicy, RepairStep } from './repair-policy.ts';
@@ -53,12 +57,23 @@ class RepairController {
   private readonly witnesses: readonly Witnesses[];
   private readonly signals: Signals;
   private readonly callback: HandlerId;
+  private readonly environments = new Map<RepairAction, AlgorithmEnvironment>();
   /** By machine, or by rule if the ticket is about a service. */
   private readonly tickets = new Map<NodeId | string, Ticket>();
   /** When each machine came back from maintenance; `NEVER` while it is off. Its silence is planned, and no reason for a repair. */
   private readonly backAt = new Map<NodeId | undefined, Micros>();
 
-  constructor(cluster: Cluster, kernel: Kernel, trace: Trace, policies: readonly RepairPolicy[], world: RepairWorld) {
+  constructor(
+    cluster: Cluster,
+    kernel: Kernel,
+    trace: Trace,
+    policies: readonly RepairPolicy[],
+    world: RepairWorld,
+    seed: number,
+  ) {
+    const random = randomStream(seed, 'repair/actions');
+    for (const { action } of policies.flatMap(({ steps }) => steps))
+      this.environments.set(action, hostedEnvironment(kernel, CONTROL_PLANE, action, random));
     this.cluster = cluster;
     this.kernel = kernel;
     this.trace = trace;
@@ -178,7 +193,13 @@ class RepairController {
       else {
         if (!action.byPeople) ticket.policy.limits.began(kernel.now);
         const after = (then: () => void): void => void this.at(kernel.now + takes(nodes[0]), then);
-        action.run({ nodes, world, after, done: (cured = []) => this.endAction(ticket, action, cured) });
+        action.run({
+          ...this.environments.get(action),
+          nodes,
+          world,
+          after,
+          done: (cured = []) => this.endAction(ticket, action, cured),
+        });
       }
     };
     if (action.byPeople) ticket.arrival = this.at(kernel.now + reacts(nodes[0]), act);
@@ -246,7 +267,7 @@ export function installRepair(
   const policies = rules
     .filter(({ nodes }) => nodes.length > 0)
     .map((rule) => createRepairPolicy(rule, cluster.topology, seed));
-  const controller = new RepairController(cluster, kernel, trace, policies, world);
+  const controller = new RepairController(cluster, kernel, trace, policies, world, seed);
   trace.subscribe('maintenance', ({ node, change }) => {
     if (change === 'off') controller.maintenanceBegan(node);
     else if (change === 'on') controller.maintenanceEnded(node);

@@ -7,9 +7,11 @@
 import { type ElementState, trackAlertStates } from '../../../algorithms/alerting/alert-states.ts';
 import type { AlertElement } from '../../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../../algorithms/alerting/registry.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { World } from '../../cluster/cluster.ts';
 import { PRIORITY } from '../../kernel/kernel.ts';
+import { hostedEnvironment } from '../hosted-environment.ts';
 import { hasSample, queriesOf } from '../monitoring/alert-queries.ts';
 import { watchScrapeReach } from '../monitoring/scrape-reach.ts';
 import { type MonitoredTarget, ServiceMonitor } from '../monitoring/service-monitor.ts';
@@ -45,10 +47,11 @@ export interface RunningAnalysis {
 
 /** Registers its events once, before the run begins. RangeError for an unknown rule. */
 export function createAnalyst(
-  { cluster, kernel, trace }: World,
+  { cluster, kernel, trace, seed }: World & { readonly seed: number },
   target: MonitoredTarget,
 ): (analysis: ReleaseAnalysis, failed: (reason: string) => void, servers: AnalysedServers) => RunningAnalysis {
   const answersScrape = watchScrapeReach({ cluster, kernel, trace });
+  const random = randomStream(seed, `analysis/${target.name}/rules`);
   const tick = kernel.register((_a, _b, look) => (look as () => void)(), {
     name: 'an analysis of a release',
     routine: true,
@@ -61,7 +64,7 @@ export function createAnalyst(
       const { options } = alert;
       return {
         alert,
-        expression: rule.create(options, objective),
+        expression: rule.create(options, objective, hostedEnvironment(kernel, target.name, rule, random)),
         window: rule.window(options),
         reads: rule.reads(options),
         queries: queriesOf(alert, objective),

@@ -306,8 +306,8 @@ class WatchedConsensus extends WatchedReplica<Consensus> implements Consensus {
     return this.during(PROPOSE, () => this.replica.propose(command));
   }
 
-  read(token: number): void {
-    this.during(READ, () => this.replica.read(token));
+  read(token: number, key?: string): void {
+    this.during(READ, () => this.replica.read(token, key));
   }
 
   changeMembership(change: MembershipChange): Proposal {

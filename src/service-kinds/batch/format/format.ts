@@ -1,5 +1,6 @@
 /** Services of kind `batch` in scenario files. */
 
+import { schedulingAlgorithms } from '../../../algorithms/scheduling/registry.ts';
 import {
   type DraftOf,
   type ServiceContext,
@@ -42,6 +43,7 @@ export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
   placeholder: '<batch>',
   distinctiveKeys: ['scheduler'],
   shape: batchShape,
+  meteredAlgorithms: ({ scheduler }) => [schedulingAlgorithms.get(scheduler)],
   compile: compileBatch,
   checkLoad(spec, load) {
     checkBatchLoad(spec, load);

@@ -10,6 +10,7 @@ import { hashSaltOf } from '../../../core/random/hash-salt.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { NodeId } from '../../../engine/kernel/observation.ts';
+import { policyMetersOf } from '../../../engine/measure/policy-metrics.ts';
 import type { WaitLog } from '../../../engine/service-runtime/extrapolation/wait-log.ts';
 import type { InstallContext } from '../../../engine/service-runtime/service-kind.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
@@ -117,12 +118,14 @@ export class PoolCache {
     const policy = cachePolicies.get(spec.policy.name);
     if (policy === undefined) throw new RangeError(`no cache policy named ${spec.policy.name}`);
     const hashSalt = hashSaltOf(this.context.seed);
+    const record = policyMetersOf(this.context.kernel).recordOf(this.name, policy);
+    const environment = { capacity: spec.capacity, hashSalt, now: world.now, random, record };
     const node: CacheNode = new CacheNode(spec, {
       now: world.now,
       random,
       newLease: world.newLease,
       sizeOf: spec.unit === 'bytes' ? this.sizeOf : () => 1,
-      createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, hashSalt, random }),
+      createKeys: () => new BoundedCache(policy, spec.policy.options, environment),
       wasStoredEarlier: (key) => this.steadiness.isComplete(node) && !this.log.has(key),
     });
     this.servers[server] = { node, isEstablished, coldStart: new ColdStart() };

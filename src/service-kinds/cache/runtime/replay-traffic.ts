@@ -373,6 +373,7 @@ export class TrafficReplay {
       {
         // The balancer only places keys. The time of a replay can lie before the start of a machine's clock.
         zone,
+        index: 0,
         now: () => 0,
         random: this.random,
         hashSalt: hashSaltOf(this.context.seed),
@@ -384,7 +385,7 @@ export class TrafficReplay {
       options,
     );
     balancer.update(listed.map((server) => pool.servers[server]));
-    return (key) => listed[balancer.pick({ key, session: -1 })] ?? NO_SERVER;
+    return (key) => listed[balancer.pick({ key, session: -1, work: 0, priority: 0 })] ?? NO_SERVER;
   }
 }
 

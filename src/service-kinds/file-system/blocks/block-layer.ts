@@ -9,6 +9,7 @@ import type { BlockLayout } from '../../../algorithms/block-placement/block-plac
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { DiskFaults } from '../../../engine/cluster/disk/disk-faults.ts';
+import type { Kernel } from '../../../engine/kernel/kernel.ts';
 import type { FileSystemSpec } from '../file-system.ts';
 import { type BlockHardware, bareHardware } from './block-hardware.ts';
 import { BlockState, COMPLETE, LOST, UNREADABLE } from './block-state.ts';
@@ -55,8 +56,9 @@ export class BlockLayer {
     places: BlockLayout['servers'],
     seed: number,
     hardware: BlockHardware = bareHardware(),
+    kernel?: Kernel,
   ) {
-    const state = new BlockState(spec, places, seed, hardware, () => this.changed());
+    const state = new BlockState(spec, places, seed, hardware, () => this.changed(), kernel);
     const phases = randomStream(seed, `files/${spec.name}/heartbeats`);
     this.state = state;
     this.copies = new BlockCopies(state, (copy, isComplete) => this.copyEnded(copy, isComplete));

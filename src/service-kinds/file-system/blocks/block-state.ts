@@ -9,6 +9,7 @@ import { type DiskFaults, NO_DISK_FAULTS } from '../../../engine/cluster/disk/di
 import { Pipe } from '../../../engine/cluster/transfers/pipe.ts';
 import { type Kernel, PRIORITY } from '../../../engine/kernel/kernel.ts';
 import type { EventHandle } from '../../../engine/kernel/queue/event-queue.ts';
+import { hostedEnvironment } from '../../../engine/service-runtime/hosted-environment.ts';
 import { type FileSystemSpec, fragmentSize } from '../file-system.ts';
 import type { BlockHardware } from './block-hardware.ts';
 import { BlockMap, NO_SERVER } from './block-map.ts';
@@ -58,13 +59,14 @@ export class BlockState {
   private readonly scheduled = new Map<EventHandle, Micros>();
   private readonly runAction: number;
 
-  /** `afterEvent` is called after each scheduled action. RangeError for an unknown placement. */
+  /** `afterEvent` is called after each scheduled action. `kernel` measures the placement's metrics. RangeError for an unknown placement. */
   constructor(
     spec: FileSystemSpec,
     places: BlockLayout['servers'],
     seed: number,
     hardware: BlockHardware,
     afterEvent: () => void,
+    kernel?: Kernel,
   ) {
     const { name, blocks, width, placement } = spec;
     const policy = blockPlacements.get(placement.name);
@@ -74,10 +76,11 @@ export class BlockState {
     this.servers = places.map(() => new DataServer(spec.server));
     this.map = new BlockMap(blocks, width, places.length, Math.floor(spec.server.capacity / fragmentSize(spec)));
     this.random = randomStream(seed, `files/${name}/placement`);
-    this.placer = policy.create({ servers: places, width, random: this.random }, placement.options);
     this.conditions = new Uint8Array(blocks);
     this.counts[COMPLETE] = blocks;
     this.clock = hardware.transfers.clock;
+    const environment = hostedEnvironment(kernel ?? this.clock, name, policy, this.random);
+    this.placer = policy.create({ ...environment, servers: places, width }, placement.options);
     const run = (_a: number, _b: number, action: unknown): void => {
       (action as () => void)();
       afterEvent();

@@ -1,5 +1,6 @@
 /** Services of kind `file-system` in scenario files. */
 
+import { blockPlacements } from '../../../algorithms/block-placement/registry.ts';
 import { toSeconds } from '../../../core/time.ts';
 import { kindOf, nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { ClientSpec } from '../../../engine/workload/client.ts';
@@ -83,7 +84,10 @@ export const fileSystemFormat: ServiceFormat<FileSystemSpec, FileSystemDraft> = 
   shape: fileSystemShape,
   nodeCount: (draft) => draft.instances?.value ?? widthOf(draft) + SPARE_SERVERS,
   nodeSelections: ({ joins }) => joins.length + 1,
-  meteredAlgorithms: ({ metadata }) => [meteredProtocol(metadata.consensus)],
+  meteredAlgorithms: ({ metadata, placement }) => [
+    meteredProtocol(metadata.consensus),
+    blockPlacements.get(placement.name),
+  ],
   compile: compileFileSystem,
   checkClient(spec, client, node, context) {
     const { name, metadata } = spec;

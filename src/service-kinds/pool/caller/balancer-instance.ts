@@ -281,7 +281,7 @@ export class BalancerInstance {
     this.environment.send(this.pool.processes[server], check, ENVELOPE_BYTES);
   }
 
-  private createBalancer({ zone, random, distance, hashSalt, recordOfBalancer }: CallerPlan): Balancer {
+  private createBalancer({ zone, index, random, distance, hashSalt, recordOfBalancer }: CallerPlan): Balancer {
     const { routing, list, view, availability } = this;
     const algorithm = balancingAlgorithms.get(routing.balancer);
     if (algorithm === undefined) throw new RangeError(`no balancing algorithm named ${routing.balancer}`);
@@ -290,6 +290,7 @@ export class BalancerInstance {
       hashSalt,
       record: recordOfBalancer,
       instances: this.pool.balancerCount,
+      index,
       instanceShare: this.pool.balancerShare,
       distance,
       healthy: (backend) => mayGetRequests(availability, list.servers[backend]),

@@ -17,6 +17,8 @@ export interface CallerPlan {
   readonly policy: CallPolicy;
   /** Where this instance runs. */
   readonly zone: string;
+  /** See `BalancerEnvironment.index`. */
+  readonly index?: number;
   /** See `BalancerEnvironment.hashSalt`. */
   readonly hashSalt?: number;
   /** See `BalancerEnvironment.distance`. */

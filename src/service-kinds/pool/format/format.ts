@@ -3,10 +3,12 @@
 import { admissionNamed } from '../../../algorithms/admission/registry.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import { balancingAlgorithms, meteredBalancer } from '../../../algorithms/balancing/registry.ts';
+import { cachePolicies } from '../../../algorithms/caching/registry.ts';
 import { disciplineNamed } from '../../../algorithms/queueing/registry.ts';
 import { nodesOf } from '../../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../../engine/service-runtime/service.ts';
 import { idleServiceBreaker } from '../../../scenario/compile/idle-breakers.ts';
+import { rulesOf } from '../../../scenario/compile/policy-metrics.ts';
 import type { CompiledServices, ServiceFormat } from '../../../scenario/service-format.ts';
 import { CACHE, cacheShape } from '../../cache/format/cache-shape.ts';
 import { checkRecordedRequests } from '../../cache/format/check-recorded-requests.ts';
@@ -95,15 +97,17 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   failsAtRandom: ({ releases }) => releases.some(isSeries),
   cost: poolCost,
   metricNames: poolMetricNames,
-  serverPolicies: ({ queue, admission }) => [
+  serverPolicies: ({ queue, admission, releases }) => [
+    ...releases.flatMap(({ analysis }) => rulesOf(analysis?.alerts)),
     disciplineNamed(queue.discipline),
     admission && admissionNamed(admission.name),
   ],
-  meteredAlgorithms({ routing, scaling }) {
+  meteredAlgorithms({ routing, scaling, cache }) {
     const balancer = balancingAlgorithms.get(routing.balancer);
     return [
       balancer && meteredBalancer(balancer, routing.options),
       scaling && autoscalingAlgorithms.get(scaling.algorithm),
+      cache && cachePolicies.get(cache.policy.name),
     ];
   },
 };

@@ -10,13 +10,12 @@ import type { Autoscaler, ObservedInstance, ScalingObservation } from '../../../
 import { inService } from '../../../algorithms/autoscaling/parts/metric.ts';
 import { wakeOnCall } from '../../../algorithms/autoscaling/parts/wake-on-call.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
-import type { PolicyRecorder } from '../../../algorithms/request-policy.ts';
 import { blame } from '../../../core/blame.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { World } from '../../../engine/cluster/cluster.ts';
 import { PRIORITY } from '../../../engine/kernel/kernel.ts';
-import { policyMetersOf } from '../../../engine/measure/policy-metrics.ts';
+import { hostedEnvironment } from '../../../engine/service-runtime/hosted-environment.ts';
 import type { Pool } from '../install-pool.ts';
 import type { ScalingSpec } from '../pool.ts';
 import type { CoreQuotas } from './core-quotas.ts';
@@ -75,7 +74,7 @@ export function installScaling(
   backlog: () => number = () => 0,
 ): void {
   const { name: service, totals } = pool;
-  const autoscaler = createAutoscaler(scaling, policyMetersOf(kernel).recorderOf(service));
+  const autoscaler = createAutoscaler(scaling, kernel, service, seed);
   const servers = pool.servers.slice(0, pool.spec.nodes.length);
   const nodes = servers.map(({ node }) => node);
   const names = servers.map(({ name }) => name);
@@ -199,10 +198,21 @@ function observationOf(
     : { now, replicas, instances, requestsPerSecond, queueLength, latency };
 }
 
-function createAutoscaler({ algorithm: name, options, min, max }: ScalingSpec, recorder: PolicyRecorder): Autoscaler {
+function createAutoscaler(
+  { algorithm: name, options, min, max }: ScalingSpec,
+  kernel: World['kernel'],
+  service: string,
+  seed: number,
+): Autoscaler {
   const algorithm = autoscalingAlgorithms.get(name);
   if (algorithm === undefined) throw new RangeError(`unknown autoscaling algorithm ${name}`);
-  const autoscaler = algorithm.create(options, { min, max }, { record: recorder(algorithm) });
+  const environment = hostedEnvironment(
+    kernel,
+    service,
+    algorithm,
+    randomStream(seed, `autoscaler/${service}/algorithm`),
+  );
+  const autoscaler = algorithm.create(options, { min, max }, environment);
   return algorithm.wakesOnCall && min === 0 && max > 0 ? wakeOnCall(autoscaler) : autoscaler;
 }
 

@@ -1,5 +1,6 @@
 /** Services of kind `replicated-store` in scenario files. */
 
+import { clientLibraries } from '../../../algorithms/client-library/registry.ts';
 import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
 import { SECOND } from '../../../core/time.ts';
 import { QUANTILE_NAMES } from '../../../engine/measure/metric-meaning.ts';
@@ -68,7 +69,10 @@ export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
       eventsPerSecond: (spec.shards ?? 1) * backgroundRate(spec),
     };
   },
-  meteredAlgorithms: ({ consensus }) => [meteredProtocol(consensus, () => true)],
+  meteredAlgorithms: ({ consensus, clientLibrary }) => [
+    meteredProtocol(consensus, () => true),
+    clientLibrary && clientLibraries.get(clientLibrary.name),
+  ],
   metricNames({ name, spec }, { replication }) {
     const hasConsensus = spec !== undefined && isStore(spec) && !replication.has(spec.consensus);
     const mayOrder = spec === undefined || !isStore(spec) || replication.get(spec.consensus)?.ordersByDependencies;

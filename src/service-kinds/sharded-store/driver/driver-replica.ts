@@ -2,7 +2,9 @@
  * A replica of the placement driver. All replicas receive the heartbeats of the nodes and hand out the routing table. The leader
  * commits its decisions to the catalog first, and then repeats the commands of each step until the range reports it done.
  */
-import type { Autoscaler } from '../../../algorithms/autoscaling/autoscaler.ts';
+
+import type { AlgorithmEnvironment } from '../../../algorithms/algorithm-environment.ts';
+import type { Autoscaler, AutoscalingAlgorithm } from '../../../algorithms/autoscaling/autoscaler.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import type { Environment, Message, ProcessId, Recovered } from '../../../algorithms/environment.ts';
 import type { RangeMove, RangePlacement, RangePlacer } from '../../../algorithms/range-placement/range-placement.ts';
@@ -96,16 +98,17 @@ export class DriverReplica extends GroupReplica {
     this.host = host;
     this.catalog = copyCatalog(host.initial());
     this.reports = new ClusterReports(driver, nodes.length, () => environment.now());
-    this.placer = host.placement.create(placement.options);
+    const environmentOf = (metered: RangePlacement | AutoscalingAlgorithm): AlgorithmEnvironment => ({
+      now: () => environment.now(),
+      random: () => environment.random(),
+      record: world.recorder(metered),
+    });
+    this.placer = host.placement.create(placement.options, environmentOf(host.placement));
     this.limits = { gains: new StoreLimit(driver), losses: new StoreLimit(driver) };
     const algorithm = scaling && autoscalingAlgorithms.get(scaling.autoscaler.name);
     this.autoscaler =
       scaling &&
-      algorithm?.create(
-        scaling.autoscaler.options,
-        { min: scaling.min, max: nodes.length },
-        { record: world.recorder(algorithm) },
-      );
+      algorithm?.create(scaling.autoscaler.options, { min: scaling.min, max: nodes.length }, environmentOf(algorithm));
   }
 
   bytes(): number {

@@ -2,6 +2,7 @@
 
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import { consensusProtocols } from '../../../algorithms/consensus/registry.ts';
+import { rangePlacements } from '../../../algorithms/range-placement/registry.ts';
 import { SECOND } from '../../../core/time.ts';
 import type { NodePlan } from '../../../engine/cluster/topology.ts';
 import { namesOf } from '../../../engine/measure/metric-family.ts';
@@ -74,7 +75,8 @@ export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> =
       reporter.report(node.key ?? node, shardedMessages.noVia(name));
   },
   written: writtenSharded,
-  meteredAlgorithms: ({ consensus, scaling }) => [
+  meteredAlgorithms: ({ consensus, scaling, placement }) => [
+    rangePlacements.get(placement.name),
     consensusProtocols.get(consensus),
     scaling && autoscalingAlgorithms.get(scaling.autoscaler.name),
   ],

@@ -151,9 +151,9 @@ export class RangeReplica extends GroupReplica {
     else if (!covers(this.state, waiting.position)) this.refuseKey(waiting);
     else if (command.op === 'read') {
       this.waiting.set(--this.lastToken, waiting);
-      this.consensus.read(this.lastToken);
+      this.consensus.read(this.lastToken, command.key);
     } else {
-      const proposal = this.consensus.propose({ data: command, bytes: requestBytes(command) });
+      const proposal = this.consensus.propose({ data: command, bytes: requestBytes(command), key: command.key });
       if (proposal.status === 'accepted') this.waiting.set(proposal.position.index, waiting);
       // A busy leader is nearly always handing over.
       else this.redirect(waiting, 'not-leader');

@@ -80,6 +80,7 @@ export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft>
   placeholder: '<group>',
   distinctiveKeys: ['election'],
   shape: workerGroupShape,
+  meteredAlgorithms: ({ election }) => [electionRecipes.get(election)],
   references: ({ store }) => store.slice(0, 1),
   compile: compileWorkerGroup,
   check({ services, drafts, vocabulary, reporter }) {

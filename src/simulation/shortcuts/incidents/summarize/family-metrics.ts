@@ -52,7 +52,7 @@ export function familySections(estimation: Estimation): Record<string, Record<st
     sections[family.section] = { ...sections[family.section], [service]: summary };
   }
   // The metrics that algorithms record are not estimated. The mark makes reports say so.
-  for (const name of policyMetricNames(estimation.scenario.services, estimation.scenario.clients)) {
+  for (const name of policyMetricNames(estimation.scenario)) {
     const [section, owner] = name.split('.');
     sections[section] = { ...sections[section], [owner]: { [WITHOUT_TOTALS]: meanOverRuns([1]) } };
   }
