@@ -7,6 +7,7 @@ import type { ReplicaView } from '../engine/verify/invariants/liveness.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { FormattedKind } from '../scenario/service-formats.ts';
 import type { Simulation } from './build-simulation.ts';
+import type { RowTakers } from './records/tables.ts';
 import type { QueueingKind } from './settling/queue-sample.ts';
 
 export interface SimulatedKind extends FormattedKind {
@@ -14,6 +15,8 @@ export interface SimulatedKind extends FormattedKind {
   checks?(context: CheckContext): KindChecks;
   /** Absent: results do not check that its queues had settled. */
   readonly queueing?: QueueingKind;
+  /** Adds the rows of its own tables. Called once for each run with records; the returned function at its end. */
+  watchRecords?(simulation: Simulation, takers: RowTakers): (() => void) | undefined;
   /** @deprecated The member of `Simulation` that holds its groups, for released programs. */
   readonly alias?: string;
 }

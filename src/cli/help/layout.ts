@@ -16,14 +16,14 @@ export const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
     'Common options': 'set runs seed time out full json',
     'Precision and method':
       'precision max-runs method rare-events auto-rare-events cause-budget skip fast-forward force',
-    'Files to write': 'report page charts timeline-seed',
+    'Files to write': 'report page charts records records-only records-limit timeline-seed',
     Traces: 'trace trace-from trace-to trace-limit',
     'Long and distributed work': 'jobs resume shard queue',
   },
   compare: {
     'Common options': 'vary change metrics set runs out full json',
     'Precision and method': 'until max-runs precision method budget seed skip fast-forward force',
-    'Files and tables to write': 'report page charts plot csv',
+    'Files and tables to write': 'report page charts plot csv records records-only records-limit',
     'Long and distributed work': 'jobs resume shard queue',
   },
   hunt: {
@@ -65,7 +65,7 @@ const VALUES: Groups = {
   DURATION: 'time trace-from trace-to shrink-time timeout at idle time-budget start spread per',
   SECONDS: 'time-limit nemesis-interval',
   MILLISECONDS: 'latency',
-  SIZE: 'trace-limit memory',
+  SIZE: 'trace-limit records-limit memory',
   SHARE: 'sampling share availability',
   NINES: 'precision',
   DATE: 'since load.until',
@@ -74,7 +74,7 @@ const VALUES: Groups = {
   URL: 'queue',
   NAME: 'method protocol transport workload latency-dist topology model format nil kind separator decimal values dates',
   NAMES:
-    'keep drop entry charts metrics faults exclude-faults properties ignore nemesis consistency-models tags isolation.model',
+    'keep drop entry charts records-only metrics faults exclude-faults properties ignore nemesis consistency-models tags isolation.model',
   UNIT: 'unit runtimeUnit lengthUnit',
   COLUMN: 'load.time load.rate runtime end tasks length',
   COLUMNS: 'counts',

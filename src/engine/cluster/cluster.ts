@@ -123,6 +123,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   /** See `process-tracker.ts`. Observers get the changes from `watchProcesses`. */
   processState(service: string, node: NodeId): ProcessState;
   nodeOf(process: ProcessId): NodeId;
+  /** For observers: the sender of the message that a process is handling right now, if it is handling one. */
+  currentSender(): ProcessId | undefined;
   /** See `ProcessPlan.service`. */
   serviceOf(process: ProcessId): string;
   /** How far the node's wall clock is ahead of the true time. */

@@ -5,6 +5,7 @@ import type { ChannelPlan } from './channels/channel.ts';
 import type { Cluster } from './cluster.ts';
 import { ClusterRuntime } from './cluster-runtime.ts';
 import { announceClusterStart } from './cluster-start.ts';
+import { NO_SENDER } from './delivery.ts';
 import { hardwareFaults } from './hardware-faults.ts';
 import type { StreamOptions } from './network/retransmission.ts';
 import { cpuSpeed, isUp, switchedOff } from './node-status.ts';
@@ -42,7 +43,7 @@ export function createCluster(
 }
 
 function processControl(runtime: ClusterRuntime) {
-  const { lifecycle, incarnations } = runtime;
+  const { lifecycle, incarnations, delivery } = runtime;
   return {
     addProcess: (plan) => runtime.addProcess(plan),
     removeProcess: (process) => lifecycle.remove(runtime.host(process)),
@@ -53,6 +54,7 @@ function processControl(runtime: ClusterRuntime) {
       for (const [node, hosts] of runtime.hostsByNode(processes)) lifecycle.switchOn(node, hosts);
     },
     nodeOf: (process) => runtime.nodeOf(process),
+    currentSender: () => (delivery.sender === NO_SENDER ? undefined : delivery.sender),
     serviceOf: (process) => runtime.host(process).process.service,
     processAt: (process) => incarnations[process]?.instance,
   } satisfies Partial<Cluster>;

@@ -21,7 +21,11 @@ const COMPUTING = Symbol('computing');
 /** Work at nominal speed from which a job is long, see `MessageCost.preempts`. An own value: many time slices of any scheduler. */
 const LONG_JOB = 100 * MILLISECOND;
 
+export const NO_SENDER = -1;
+
 export class Delivery {
+  /** The sender of the message that a process is handling. */
+  sender: ProcessId = NO_SENDER;
   private readonly observer: MessageObserver;
   private readonly timers: Timers;
   private readonly cpus: CpuBank;
@@ -116,7 +120,9 @@ export class Delivery {
 
   private handOver(life: ProcessIncarnation, from: ProcessId, payload: unknown): void {
     const delivered = this.observer.delivered(life.self, payload);
+    this.sender = from;
     life.instance?.receive(from, delivered);
+    this.sender = NO_SENDER;
   }
 
   disconnected(life: ProcessIncarnation, peer: ProcessId): void {

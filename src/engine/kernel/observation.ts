@@ -162,6 +162,10 @@ export interface OperationObservation extends OfService {
   readonly invokedAt: Micros;
   /** Attempts so far, 1 for no retry. */
   readonly attempts: number;
+  /** The client does not learn of retries, so `attempts` is always 1. */
+  readonly hidesAttempts?: true;
+  /** At a pool: the CPU time that it needs at nominal speed. */
+  readonly work?: Micros | undefined;
   /**
    * For stores: the longest time that an attempt waited, successfully or not, for the replica that last answered this
    * machine. Absent if other replicas were asked.

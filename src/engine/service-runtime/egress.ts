@@ -26,7 +26,8 @@ export interface FailedCallEnd {
   readonly isUnknown: boolean;
 }
 
-export type EgressDone = (ok: boolean, failure?: CallFailure, end?: FailedCallEnd) => void;
+/** `attempts`: the requests that were sent, for observers. Only some client libraries report it. */
+export type EgressDone = (ok: boolean, failure?: CallFailure, end?: FailedCallEnd, attempts?: number) => void;
 
 /** A request that keeps a connection across its other calls, as a transaction does. */
 export interface ConnectionHolder {

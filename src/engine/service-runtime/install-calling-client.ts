@@ -6,6 +6,7 @@
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { murmur3 } from '../../core/hash.ts';
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
 import type { CallFailure, Symptom } from '../kernel/observations/call-failure.ts';
 import { callName } from '../kernel/observations/call-name.ts';
 import { FAILED, UNKNOWN } from '../kernel/observations/observation-columns.ts';
@@ -29,6 +30,8 @@ import type { ClientSite, InstallContext } from './service-kind.ts';
 
 /** Operation ids are multiples of this plus the id of the calling process, as with other clients. */
 const SERIAL_UNIT = 1_000_000;
+
+const HIDDEN_ATTEMPTS = { hidesAttempts: true } as const;
 
 /** With these, a call that has ended before its timeout got an error reply or was never sent. */
 const REFUSALS: ReadonlySet<Symptom | undefined> = new Set<Symptom>([
@@ -56,12 +59,16 @@ function requestContexts({ endpoints }: ClientSpec, { seed, client, zone }: Clie
   return () => ({ id: drawRequestId(random), endpoint: endpoints && pickEndpoint(endpoints, random()) });
 }
 
+/** See `Callable.workOf`. */
+type WorkOf = (request: RequestContext) => Micros | undefined;
+
 /** Before `cluster.boot`. The stream `writes/<client>/<zone>` decides which requests are writes. */
 export function installCallingClient(
   site: ClientSite,
   connect: (caller: CallerSite) => Egress,
   context: InstallContext,
   libraries = 1,
+  workOf?: WorkOf,
 ): Client {
   const { spec, nodes } = site;
   const { name, zones } = spec;
@@ -72,7 +79,10 @@ export function installCallingClient(
     const egresses = Array.from({ length: libraries }, (_, i) =>
       connect({ name: `${name}@${zone}${i === 0 ? '' : `#${i + 1}`}`, service: name, node, index, call }),
     );
-    return { egresses, ...startCalls(site, egresses, clientLoadShare(context.seed, name, zones, zone), context) };
+    return {
+      egresses,
+      ...startCalls(site, egresses, clientLoadShare(context.seed, name, zones, zone), context, workOf),
+    };
   });
   return {
     name,
@@ -88,6 +98,7 @@ function startCalls(
   egresses: readonly Egress[],
   share: ClientLoadShare,
   { kernel, trace }: InstallContext,
+  workOf: WorkOf | undefined,
 ): { readonly loads: readonly Load[]; pending(): number } {
   const { client, zone } = share;
   const source = new RequestSource(spec, share, { kind: 'constant', value: 0 });
@@ -132,6 +143,7 @@ function startCalls(
       value: null,
       invokedAt: kernel.now,
       attempts: 1,
+      work: workOf?.(context),
     } as const;
     trace.publish({ ...operation, time: kernel.now, type: 'invoke' });
     pending++;
@@ -145,11 +157,17 @@ function startCalls(
         recorded,
         context,
       },
-      (ok, failure, end) => {
+      (ok, failure, end, attempts) => {
         pending--;
         const { reason, isUnknown } = end ?? endOf(failure, kernel.now - operation.invokedAt >= spec.timeout);
         const type = isUnknown ? 'info' : 'fail';
-        trace.publish({ ...operation, time: kernel.now, ...(ok ? { type: 'ok' } : { type, reason, failure }) });
+        const counted = attempts === undefined ? HIDDEN_ATTEMPTS : { attempts };
+        trace.publish({
+          ...operation,
+          time: kernel.now,
+          ...counted,
+          ...(ok ? { type: 'ok' } : { type, reason, failure }),
+        });
         loop?.completed(user);
       },
     );

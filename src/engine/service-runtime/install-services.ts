@@ -138,7 +138,9 @@ function installClients(context: InstallContext, policies: CallPolicies): Client
       policies.apply(callable.connect(target, caller, context), caller, target, context);
     return (
       callable.installClient?.(target, site, context) ??
-      installCallingClient(site, connect, context, callable.librariesPerClient?.(target))
+      installCallingClient(site, connect, context, callable.librariesPerClient?.(target), (request) =>
+        callable.workOf?.(target, context.seed, request),
+      )
     );
   });
 }

@@ -22,7 +22,7 @@ import type { ProxyRole } from './calls/store-routes.ts';
 import type { Client } from './client.ts';
 import type { DeclaredSettings } from './declared-settings.ts';
 import type { DurabilityModel } from './durability-model.ts';
-import type { CallerSite, CallSpec, Egress, ReadinessCall } from './egress.ts';
+import type { CallerSite, CallSpec, Egress, ReadinessCall, RequestContext } from './egress.ts';
 import type { FailureModel } from './failure-model.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { MonitoringSpec } from './monitoring/monitoring.ts';
@@ -218,6 +218,8 @@ export interface Callable<Spec extends BaseSpec> {
   installClient?(spec: Spec, client: ClientSite, context: InstallContext): Client | undefined;
   /** How many client libraries share the requests of each client machine. Absent: one. */
   librariesPerClient?(spec: Spec): number;
+  /** For observers: the CPU time that a client's request needs at nominal speed. Absent: it has no such time. */
+  workOf?(spec: Spec, seed: number, request: RequestContext): Micros;
   /** Whether it tells reads from writes, although it is not `keyed`. Absent: it does not. */
   takesWrites?(spec: Spec): boolean;
   /** Why its calls fail, besides the reasons of client libraries. Each is a metric `errors.<reason>`. */

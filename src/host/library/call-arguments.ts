@@ -21,7 +21,7 @@ export const COMMAND_LINE_ONLY: ReadonlyMap<string, string> = new Map([
   ['report', 'a call writes a report only with the option out'],
   ['shard', 'a shard has no result, so use the command line'],
 ]);
-const NEED_OUT = ['resume', 'charts', 'plot', 'queue'];
+const NEED_OUT = ['resume', 'charts', 'plot', 'queue', 'records', 'recordsOnly'];
 
 export const optionName = (flag: string): string => flag.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 

@@ -81,7 +81,7 @@ function flagValue(option: string, given: unknown): FlagValues[string] {
     if (typeof value === 'string' || typeof value === 'number') return String(value);
     throw new UsageError(`the option ${option} cannot be of type ${kindOf(value)}`);
   });
-  return Array.isArray(given) && option !== 'charts' && option !== 'metrics' ? texts : texts.join(',');
+  return Array.isArray(given) && !['charts', 'metrics', 'recordsOnly'].includes(option) ? texts : texts.join(',');
 }
 
 /** Throws a UsageError for a value that no flag could have. */

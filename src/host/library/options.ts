@@ -1,4 +1,5 @@
 /** The options of the functions `run` and `compare`. Each is named like its flag, in camel case. */
+import type { TableName } from '../../simulation/records/tables.ts';
 import type { CommandProgress } from '../commands/parts/progress.ts';
 
 /** A value as a scenario file has it. Quantities are strings with a unit, such as `'150ms'`. */
@@ -37,6 +38,12 @@ export interface CommonCallOptions {
   readonly page?: boolean;
   /** With `out`: also writes each chart in these formats. */
   readonly charts?: readonly ('svg' | 'png' | 'pdf' | 'csv' | 'spec')[];
+  /** With `out`: writes the rows behind the metrics to `records/` as CSV. No time is skipped. `startRun` gives rows without files. */
+  readonly records?: boolean;
+  /** Like `records`, for these tables only. */
+  readonly recordsOnly?: readonly TableName[];
+  /** The largest size of the records of all runs, such as `'50GB'`, or `'unlimited'`. Default: 10 GiB. */
+  readonly recordsLimit?: string;
   /** With `out`: reuses the finished runs of an earlier call or command. */
   readonly resume?: boolean;
   /** With `out`: the URL of the Redis server through which `fivenines worker` processes make the runs. */

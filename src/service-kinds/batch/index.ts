@@ -5,6 +5,7 @@ import { batchFormat } from './format/format.ts';
 import type { Batch } from './install-batch.ts';
 import { batchKind } from './kind.ts';
 import type { BatchSummary, RunBatch } from './measure/batch-result.ts';
+import { watchJobRecords } from './measure/job-records.ts';
 import { batchRemedies } from './remedies.ts';
 import { batchReport } from './report/report.ts';
 
@@ -37,6 +38,7 @@ export const batch: Kind = {
   remedies: batchRemedies,
   format: batchFormat,
   report: batchReport,
+  watchRecords: watchJobRecords,
   alias: 'batches',
 };
 

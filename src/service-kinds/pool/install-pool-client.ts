@@ -149,6 +149,7 @@ function installMachine(
   function record(user: number, key: string): PoolCallEnd {
     const id = ++serial * SERIAL_UNIT + processes[0];
     const invokedAt = kernel.now;
+    const { work } = call;
     // Field by field: to spread `self` takes longer than to simulate the request.
     const publish = (change: Change, attempts: number, reason: string | undefined, failure?: CallFailure): void =>
       trace.publish({
@@ -167,6 +168,7 @@ function installMachine(
         value: null,
         invokedAt,
         attempts,
+        work,
         reason,
         failure,
       });

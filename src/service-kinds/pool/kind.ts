@@ -40,6 +40,7 @@ import { poolEvents } from './pool-events.ts';
 import { poolFailures } from './pool-failures.ts';
 import type { PoolRequest } from './pool-messages.ts';
 import { isGuided } from './releases/release.ts';
+import { requestWork } from './request-work.ts';
 import { installScaling } from './scaling/install-scaling.ts';
 import { scheduleResizing } from './scaling/schedule-resizing.ts';
 import type { PoolServer } from './server.ts';
@@ -119,6 +120,10 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       return installPoolClient(site, groupOf(poolKind, context.service(name)), context);
     },
     failureReasons: POOL_OUTCOMES.filter((outcome) => outcome !== 'ok'),
+    workOf(spec, seed, { id = 0, endpoint }) {
+      const work = requestWork(spec, seed);
+      return work.workOf(id, work.endpointOf(id, endpoint));
+    },
     librariesPerClient: ({ routing }) => routing.instances,
     keySpace: keySpaceOfPool,
     takesWrites: (spec) =>

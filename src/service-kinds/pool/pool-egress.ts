@@ -64,8 +64,8 @@ export class PoolEgress implements Egress {
   readonly inspect = (flight: unknown): CallFailure | undefined => this.caller.living?.inspect(flight as CallHandle);
 }
 
-const endWithReason: PoolCallEnd = (outcome, _attempts, lost, _calledAt, _session, _tag, failure, replyTo) =>
-  replyTo?.(outcome === 'ok', failure, outcome === 'ok' ? undefined : endOf(outcome, lost));
+const endWithReason: PoolCallEnd = (outcome, attempts, lost, _calledAt, _session, _tag, failure, replyTo) =>
+  replyTo?.(outcome === 'ok', failure, outcome === 'ok' ? undefined : endOf(outcome, lost), attempts);
 
 const endWithoutReason: PoolCallEnd = (outcome, _attempts, _lost, _calledAt, _session, _tag, failure, replyTo) =>
   replyTo?.(outcome === 'ok', failure, undefined);

@@ -147,6 +147,19 @@ function wantedMetrics(context: ComparisonContext, measured: ReturnType<typeof m
 }
 
 /** `added`: further metrics to rank by. */
+type VariantGrid = Pick<ComparisonContext, 'axes' | 'points'>;
+
+const pointsOf = ({ axes, points }: VariantGrid): NonNullable<ComparisonContext['points']> =>
+  points ?? gridOf(axes.map(({ values }) => values.length));
+
+/** By variant, such as `consensus=raft, instances=3`. */
+export function variantNames(grid: VariantGrid): string[] {
+  const axes = describeAxes(grid.axes);
+  return pointsOf(grid).map((at) =>
+    at.map((value, axis) => `${axes[axis].label}=${axes[axis].values[value].text}`).join(', '),
+  );
+}
+
 function compareVariants(
   runs: readonly ComparedRun[],
   context: ComparisonContext,
@@ -154,7 +167,8 @@ function compareVariants(
 ): Comparison {
   const { version, scenario, text, axes, interrupted, until, scenarios } = context;
   const described = describeAxes(axes);
-  const points = context.points ?? gridOf(axes.map(({ values }) => values.length));
+  const points = pointsOf(context);
+  const names = variantNames(context);
   const seeds = [...new Set(runs.map(({ seed }) => seed))].sort((a, b) => a - b);
   const table = tabulate(runs, points.length, seeds);
   const measured = measuredNames(table);
@@ -224,7 +238,7 @@ function compareVariants(
     ...(context.margin && { margin: context.margin }),
     axes: described,
     variants: points.map((at, variant) => ({
-      name: at.map((value, axis) => `${described[axis].label}=${described[axis].values[value].text}`).join(', '),
+      name: names[variant],
       at,
       runs: table[variant].filter((run) => run !== undefined).length,
       means: means[variant],

@@ -18,7 +18,7 @@ export interface RunMeasurement extends Omit<ComparedRun, 'variant' | 'seed'> {
   readonly examined?: ExaminedRunWithHarms;
 }
 
-export interface MeasureOptions extends Pick<RunOptions, 'skip' | 'onProgress'> {
+export interface MeasureOptions extends Pick<RunOptions, 'skip' | 'onProgress' | 'records'> {
   /** For a search for remedies, which needs the attribution of the losses and no profile. */
   readonly diagnoses?: boolean;
   /** Keeps what a search for causes needs, as `fivenines run` does. */

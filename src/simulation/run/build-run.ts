@@ -10,6 +10,7 @@ import { type EventLimit, limitEvents } from '../event-limit.ts';
 import { watchDisturbances } from '../observe-disturbances.ts';
 import { observedServers } from '../observe-servers.ts';
 import { observeSimulation } from '../observe-simulation.ts';
+import { type RecordWatch, watchRecords, watchValues } from '../records/watch-records.ts';
 import { chooseDriver } from './drivers/choose-driver.ts';
 import type { TimeDriver } from './drivers/time-driver.ts';
 import { type MachineLoadMeter, meterMachineLoad } from './machine-load.ts';
@@ -22,10 +23,14 @@ export interface RunParts {
   readonly driver: TimeDriver;
   readonly observer: RunObserver;
   readonly machineLoad: MachineLoadMeter;
+  readonly records: RecordWatch | undefined;
 }
 
 export function buildRun(scenario: Scenario, seed: number, options: RunOptions): RunParts {
-  const { simulation, check } = buildChecked(scenario, seed, options.watch);
+  const { simulation, check } = buildChecked(scenario, seed, (trace, kernel) => {
+    options.watch?.(trace, kernel);
+    if (options.records !== undefined) watchValues(kernel, options.records);
+  });
   const limit = limitEvents(simulation);
   const createDriver = chooseDriver(scenario, options);
   const driver = createDriver(simulation, limit, { ...options, onSlowRun: options.onSlowRun ?? options.onStandstill });
@@ -36,7 +41,8 @@ export function buildRun(scenario: Scenario, seed: number, options: RunOptions):
   };
   const observer = observeSimulation(simulation, observed, options.sample?.focus?.from);
   const machineLoad = meterMachineLoad(simulation, driver.shortcut);
-  return { simulation, check, limit, driver, observer, machineLoad };
+  const records = options.records && watchRecords(simulation, options.records);
+  return { simulation, check, limit, driver, observer, machineLoad, records };
 }
 
 /** The invariants subscribe before the boot, because the state that replicas report during it counts. */

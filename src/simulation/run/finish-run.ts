@@ -24,6 +24,8 @@ export function finishRun(run: RunParts, progress: ProgressReporter): RunResult 
   const isWhole = simulation.kernel.now >= simulation.end;
   if (isWhole && !finishRequests(simulation, () => observer.inFlight, progress.report)) return undefined;
   const measured = observer.finish({ ...facts, ...driver.shortcut?.facts?.() });
+  run.records?.addFailovers(measured.failovers);
+  run.records?.finish();
   const untouched = untouchedFaults(simulation);
   const blind = [...simulation.services.values()].flatMap(({ blindSafeguards = [] }) => [...blindSafeguards]);
   blind.push(...(simulation.gated?.blindSafeguards() ?? []));

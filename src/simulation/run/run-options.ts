@@ -6,6 +6,7 @@ import type { Trace } from '../../engine/kernel/trace.ts';
 import type { RunObserver } from '../../engine/measure/observe-run.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Simulation } from '../build-simulation.ts';
+import type { RowTakers } from '../records/tables.ts';
 import type { SampleOptions } from '../shortcuts/fast-forward/fast-forward.ts';
 import type { UnskippedTime } from '../shortcuts/skipping/unskipped-time.ts';
 
@@ -22,6 +23,8 @@ export interface RunOptions {
   readonly timeline?: boolean;
   /** Keep the overview of this run, which the first screen of a report draws. */
   readonly overview?: boolean;
+  /** Gets the rows behind the metrics. Such a run skips no time, whatever `skip` says. */
+  readonly records?: RowTakers;
   /** Further observers; they cannot change the run. */
   readonly watch?: (trace: Trace, kernel: Kernel) => void;
   /**

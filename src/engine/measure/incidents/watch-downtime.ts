@@ -33,6 +33,8 @@ export interface DowntimeWatch extends Pick<MeasuredRun, 'attribute'> {
   readonly causes: CauseWatch;
   /** After `finish`: when the service, or one of its shards, was down. */
   outagesOf(service: string): Period[];
+  /** Those so far. One that has not ended is censored at the end of the period. */
+  failovers(): Failover[];
   /** See `RunObserver.look`. */
   look(now: Micros): void;
   /** To be called once, at the end of the run. `repairs` is absent if the scenario has no repair rules. */
@@ -80,9 +82,13 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
     };
   };
 
+  const failovers = (): Failover[] =>
+    [...system.parts].flatMap(([name, { log }]) => failoversOf(name, log.episodes ?? [], period));
+
   return {
     faults,
     causes,
+    failovers,
     attribute: (failure) => attribution.attribute(failure),
     look: system.look,
     outagesOf: (service) =>
@@ -99,7 +105,7 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
       return {
         places,
         incidents: incidentsOf(places, (place) => contextOf(place, repairs), end, traceLosses),
-        failovers: [...system.parts].flatMap(([name, { log }]) => failoversOf(name, log.episodes ?? [], period)),
+        failovers: failovers(),
         system: {
           clients: clients.map(({ name, target = '', probe }) => ({ name, target, probe: probe !== undefined })),
           services,

@@ -8,10 +8,11 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ComparedRun } from '../../../simulation/compare/assemble-comparison.ts';
 import { createRunScheduler, type RunAssignment } from '../../../simulation/compare/run-order.ts';
 import { blameOnPlugin, failureOfPlugin, type PluginFailure } from '../../plugins/plugin-failure.ts';
+import { errorOf, type WriteFailure } from '../records/record-writer.ts';
 import type { SimulateOptions } from '../run/simulate-all.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
-import type { CompareAnswer, CompareTask } from './compare-worker.ts';
+import type { CompareAnswer, CompareTask, RecordedAnswer } from './compare-worker.ts';
 
 /** The module of the worker threads, which turns a `CompareTask` into a `CompareAnswer`. */
 export const compareModule = new URL('./compare-worker.js', import.meta.url);
@@ -20,7 +21,8 @@ export interface TimedComparedRun extends ComparedRun {
   readonly wallSeconds: number;
 }
 
-export interface CompareAllOptions extends Pick<SimulateOptions, 'jobs' | 'plugins' | 'onProgress' | 'signal'> {
+export interface CompareAllOptions
+  extends Pick<SimulateOptions, 'jobs' | 'plugins' | 'onProgress' | 'signal' | 'records'> {
   /** By variant. */
   readonly scenarios: readonly Scenario[];
   readonly seeds: readonly number[];
@@ -48,14 +50,14 @@ export interface ComparedAll {
 }
 
 export async function compareAll(options: CompareAllOptions): Promise<ComparedAll> {
-  const { scenarios, seeds, plugins, skip, signal, failures } = options;
+  const { scenarios, seeds, plugins, skip, signal, failures, records } = options;
   const runs: TimedComparedRun[] = [];
   const missing: RunAssignment[] = [];
   for (const [i, seed] of seeds.entries()) {
     for (const variant of scenarios.keys()) {
       if (!isOwn(options.shard, pieceOf(i, variant, scenarios.length)) || failures?.has(variant)) continue;
       if (i >= (options.seedCounts?.[variant] ?? Infinity)) continue;
-      const known = options.known({ variant, seed });
+      const known = records?.has({ variant, seed }) === false ? undefined : options.known({ variant, seed });
       if (known === undefined) missing.push({ variant, seed });
       else runs.push({ ...known, variant, seed });
     }
@@ -69,7 +71,7 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
   for (const { variant, wallSeconds } of runs) dealer.took(variant, wallSeconds);
 
   let spent = 0;
-  await runOnWorkers<RunAssignment, CompareTask, CompareAnswer>({
+  await runOnWorkers<RunAssignment, CompareTask, RecordedAnswer | WriteFailure>({
     module: compareModule,
     sharesThreads: true,
     threads: Math.max(1, Math.min(options.jobs, missing.length)),
@@ -86,8 +88,16 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
       if (!failures.has(variant)) failures.set(variant, failure);
     },
     nameOf: ({ variant, seed }) => `the run of variant ${variant + 1} with seed ${seed}`,
-    taskOf: ({ variant, seed }) => ({ scenario: scenarios[variant], seed, skip }),
-    onAnswer({ variant, seed }, answer) {
+    taskOf: ({ variant, seed }) => ({
+      scenario: scenarios[variant],
+      seed,
+      skip,
+      records: records?.taskOf({ variant, seed }),
+    }),
+    onAnswer({ variant, seed }, given) {
+      if ('unwritable' in given) throw errorOf(given);
+      const { records: tables, ...answer } = given;
+      if (tables !== undefined) records?.take({ variant, seed }, tables);
       spent += answer.wallSeconds;
       dealer.took(variant, answer.wallSeconds);
       const run = { variant, seed, ...answer };

@@ -8,6 +8,8 @@ import type { FinishedRun } from '../../../simulation/assemble-result.ts';
 import type { TraceOutcome, TraceRequest } from '../../files/trace-file.ts';
 import { temporaryName } from '../../files/write-file.ts';
 import { ensureRoom } from '../../process/memory.ts';
+import type { RecordFolder } from '../records/record-folder.ts';
+import { errorOf } from '../records/record-writer.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
 import type { SimulateAnswer, SimulateTask } from './simulate-worker.ts';
 import { onSlowRunNotice, type SlowRunNotice } from './slow-run-notices.ts';
@@ -32,6 +34,8 @@ export interface SimulateOptions {
   /** Called if the trace will be full before its window ends, with the approximate simulated time. */
   readonly onTraceFilling?: (fullAt: number) => void;
   readonly onTraced?: (outcome: TraceOutcome) => void;
+  /** Takes the rows of the runs that it lacks. */
+  readonly records?: RecordFolder | undefined;
   /** Runs that are known already, by seed: not simulated again. */
   readonly known?: ReadonlyMap<number, FinishedRun>;
   /** After each run, in the order in which they finish. */
@@ -55,7 +59,7 @@ export const simulateModule = new URL('./simulate-worker.js', import.meta.url);
 export const seedsOf = ({ seed, runs }: Scenario): number[] => Array.from({ length: runs }, (_, i) => seed + i);
 
 export async function simulateAll(scenario: Scenario, options: SimulateOptions): Promise<Simulated> {
-  const { plugins, known, signal, trace } = options;
+  const { plugins, known, signal, trace, records } = options;
   const { seeds = seedsOf(scenario) } = options;
   const missing = seeds.filter((seed) => !known?.has(seed) || seed === trace?.seed);
   if (options.backwards === true) missing.reverse();
@@ -89,12 +93,12 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
         trace: trace?.seed === seed ? trace : undefined,
         traceFullAt,
         slowRuns: slowRuns?.name,
+        records: records?.has({ variant: 0, seed }) ? undefined : records?.taskOf({ variant: 0, seed }),
       }),
       onAnswer(seed, answer) {
-        if ('unwritable' in answer) {
-          throw Object.assign(new Error(answer.unwritable.message), { ...answer.unwritable, syscall: 'write' });
-        }
-        const { trace: traced, ...run } = answer;
+        if ('unwritable' in answer) throw errorOf(answer);
+        const { trace: traced, records: tables, ...run } = answer;
+        if (tables !== undefined) records?.take({ variant: 0, seed }, tables);
         finished.set(seed, run);
         // A short run can end between two ticks.
         lookAtTrace();

@@ -18,6 +18,7 @@ import { openTraceFile, type TraceFile, type TraceOutcome, type TraceRequest } f
 import { withPluginWarnings } from '../../plugins/watch-wall-clock.ts';
 import { ensureRoomOffHeap } from '../../process/memory.ts';
 import { hashContents } from '../determinism/hash-contents.ts';
+import { type RecordsTask, RecordWriter, type TableSizes, type WriteFailure } from '../records/record-writer.ts';
 import { serveTasks, type TaskWatch } from '../threads/serve-tasks.ts';
 import type { TimedSample } from './estimate-all.ts';
 import { sendSlowRunNotices } from './slow-run-notices.ts';
@@ -38,6 +39,7 @@ export interface SimulateTask {
   readonly traceFullAt: Float64Array;
   /** The name of the channel for `sendSlowRunNotices`, if there is a listener. */
   readonly slowRuns: string | undefined;
+  readonly records?: RecordsTask | undefined;
 }
 
 /** undefined when the run was stopped before its end. */
@@ -45,11 +47,7 @@ export type SimulateAnswer = TracedRun | WriteFailure | undefined;
 
 export interface TracedRun extends FinishedRun {
   readonly trace: TraceOutcome | undefined;
-}
-
-/** A system error, which would lose its code on the way out of the thread. */
-export interface WriteFailure {
-  readonly unwritable: { readonly code: string; readonly message: string; readonly path: string };
+  readonly records?: TableSizes;
 }
 
 export interface ExperimentOrder {
@@ -95,6 +93,7 @@ function simulateExperiment({ experiment, skip }: ExperimentOrder, watch: TaskWa
 function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
   if (watch.stopped()) return undefined;
   let trace: TraceFile | undefined;
+  const records = task.records && new RecordWriter(task.records);
   const begin = performance.now();
   try {
     if (task.trace !== undefined) {
@@ -107,6 +106,7 @@ function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
       timeline: task.timeline,
       overview: task.timeline,
       skip: task.skip,
+      records: records?.takers,
       watch(observations) {
         trace?.watch(observations);
         contents?.watch(observations);
@@ -115,12 +115,13 @@ function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
       onProgress(_, work) {
         ensureRoomOffHeap();
         watch.report(work);
-        return !watch.stopped();
+        return !watch.stopped() && records?.failure === undefined;
       },
     });
-    if (result === undefined) {
+    const written = records?.close();
+    if (result === undefined || records?.failure !== undefined) {
       trace?.discard();
-      return undefined;
+      return records?.failure;
     }
     const traced = trace?.close();
     const wallSeconds = (performance.now() - begin) / 1000;
@@ -129,9 +130,11 @@ function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
       wallSeconds,
       ...(contents && { contents: contents.digest() }),
       trace: traced,
+      ...(written && { records: written }),
     };
   } catch (error) {
     trace?.discard();
+    records?.close();
     const { code, syscall, message } = error as NodeJS.ErrnoException;
     if (task.trace === undefined || code === undefined || syscall === undefined) throw error;
     return { unwritable: { code, message, path: task.trace.file } };

@@ -7,6 +7,7 @@ import type { ArgumentsOf } from '../parts/options.ts';
 import { flag, PAGE_OPTION, PLUGIN_OPTION, SKIP_OPTIONS } from '../parts/options.ts';
 import { PLOT_OPTION } from '../parts/plot-option.ts';
 import { QUEUE_OPTION } from '../parts/queueing.ts';
+import { RECORD_OPTIONS } from '../parts/record-options.ts';
 import { SHARD_OPTION, type ShardArguments } from '../parts/sharding.ts';
 
 export interface CompareArguments extends ArgumentsOf<typeof COMPARE_OPTIONS>, ShardArguments {
@@ -88,6 +89,7 @@ export const COMPARE_OPTIONS = {
     describe: `Also write each chart as ${CHART_FORMATS.join(', ')} (comma-separated) [svg,csv,spec]`,
   },
   ...PLOT_OPTION,
+  ...RECORD_OPTIONS,
   ...PLUGIN_OPTION,
   ...SKIP_OPTIONS,
   resume: flag('Reuse the finished runs of an earlier or interrupted command'),

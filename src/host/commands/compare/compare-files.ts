@@ -11,6 +11,7 @@ import { announceMethod } from '../parts/method-option.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import { trackProgress } from '../parts/progress.ts';
 import { openQueue } from '../parts/queueing.ts';
+import { warnOfOldRecords, withoutSkippingForRecords } from '../parts/record-options.ts';
 import { holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
 import { shardFolder } from '../parts/sharding.ts';
 import { warnOfUnusedInput } from '../parts/unused-input.ts';
@@ -27,7 +28,8 @@ import { searchRange } from './search-range.ts';
 import { withDefaultsOfRuns } from './test-defaults.ts';
 
 /** Throws a UsageError for bad input. */
-export async function compareFiles(args: CompareArguments, caller: CompareCaller): Promise<ExitCode> {
+export async function compareFiles(given: CompareArguments, caller: CompareCaller): Promise<ExitCode> {
+  const args = withoutSkippingForRecords(given);
   if (args.more?.length) return rankOverScenarios(args, [args.file, ...args.more], caller);
   const plan = await planComparison(args, await loadCode(args), caller.text);
   const signal = caller.signal();
@@ -38,6 +40,7 @@ export async function compareFiles(args: CompareArguments, caller: CompareCaller
   const call = { args, caller, plan, label, folder, signal, early, progress: trackProgress(label, 0, caller.progress) };
   let connection: QueueConnection | undefined;
   try {
+    warnOfOldRecords(folder, args);
     if (plan.tipping !== undefined) return await runTipping(call, plan.tipping);
     if (plan.remedies !== undefined) return await reportRemedies(call, await findRemedies(call, plan.remedies));
     if (plan.queue !== undefined) connection = await openQueue(plan.queue);

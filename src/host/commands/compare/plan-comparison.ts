@@ -8,7 +8,7 @@ import { RUNS_MAX } from '../../../scenario/format/scenario-shape.ts';
 import { type Override, parseScenario } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { assumptionsOf } from '../../../simulation/assumptions.ts';
-import type { ComparisonContext } from '../../../simulation/compare/assemble-comparison.ts';
+import { type ComparisonContext, variantNames } from '../../../simulation/compare/assemble-comparison.ts';
 import { isComparedByIncidents } from '../../../simulation/compare/estimated-runs.ts';
 import { loadVariants, type Variants, warningsOfCompare } from '../../../simulation/compare/load-variants.ts';
 import { messages } from '../../../simulation/compare/messages.ts';
@@ -17,6 +17,7 @@ import { USUAL_BUDGET } from '../../../simulation/compare/remedies/search.ts';
 import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
 import { mayAddSeeds } from '../../../simulation/compare/seed-stages.ts';
 import { isDecidedByEstimate } from '../../../simulation/shortcuts/choose-method.ts';
+import type { RecordsRequest } from '../../campaigns/records/record-folder.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import { STANDARD_INPUT } from '../../files/input.ts';
 import { readSource } from '../../files/load-scenario.ts';
@@ -29,6 +30,7 @@ import { choices, jobsOption, last, loadNamedPlugins, overridesOf, wholeNumber }
 import { readPlots } from '../parts/plot-option.ts';
 import { readMargin } from '../parts/precision-options.ts';
 import { readQueue } from '../parts/queueing.ts';
+import { checkSizeOfRecords, readRecords } from '../parts/record-options.ts';
 import { describeProblem, InvalidScenario, invalidScenario, reportWarnings } from '../parts/report-problems.ts';
 import { readShard } from '../parts/sharding.ts';
 import { unusedPlugins, useOfRuns, warnOfUnusedInput } from '../parts/unused-input.ts';
@@ -63,6 +65,7 @@ export interface ComparisonPlan extends Pick<VariantDesign, 'overrides' | 'handI
   /** Empty: the default formats. */
   readonly chartFormats: readonly ChartFormat[];
   readonly plots: readonly MetricPlot[];
+  readonly records: RecordsRequest | undefined;
   readonly shard: Shard | undefined;
   readonly queue: ReturnType<typeof readQueue>;
 }
@@ -129,6 +132,15 @@ export async function planComparison(
       '--algorithms': handIns,
       'a tipping map': spec?.tipping,
     });
+  const records = readRecords(args, {
+    'a search for remedies: name the variants with --vary or --change': budget !== undefined,
+    'a searched range: list the values, or give their number, as in 2..20:5': isSearch,
+    'a tipping map: record one of its cells with `fivenines run`': spec?.tipping !== undefined,
+  });
+  if (records !== undefined && args.merging === undefined) {
+    const named = variantNames(design).map((name, variant) => ({ name, scenario: variants.scenarios[variant] }));
+    checkSizeOfRecords(records, named, shard?.of);
+  }
   const metrics = readMetrics(last(args.metrics), variants) ?? spec?.metrics ?? [];
   const unfit = checkMetrics(until === undefined ? metrics : [...metrics, until.metric], variants.metrics);
   if (unfit !== undefined) throw new UsageError(unfit);
@@ -147,6 +159,7 @@ export async function planComparison(
       '--runs': runs !== undefined,
       until: until !== undefined,
       tipping: spec?.tipping !== undefined,
+      '--records': records !== undefined,
       '--no-skip': !args.skip,
       '--shard': shard !== undefined || args.merging !== undefined,
       '--queue': queue !== undefined,
@@ -223,6 +236,7 @@ export async function planComparison(
     context,
     plots,
     plugins,
+    records,
     shard,
     queue,
     precision,

@@ -12,6 +12,7 @@ import { EXIT, type ExitCode, explainFailure } from '../parts/exit.ts';
 import { announceMethod } from '../parts/method-option.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import { trackProgress } from '../parts/progress.ts';
+import { warnOfOldRecords } from '../parts/record-options.ts';
 import { completeResult, holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
 import { warnOfUnusedInput } from '../parts/unused-input.ts';
 import type { CompareArguments } from './compare-arguments.ts';
@@ -49,6 +50,7 @@ async function runScenario(call: CompareCall): Promise<ClassScenario & { readonl
   const { plan, label, early, folder } = call;
   try {
     if (plan.context.method !== undefined) announceMethod(label, plan.scenarios, plan.context.method);
+    warnOfOldRecords(folder, call.args);
     const ran = await runVariants(call, undefined);
     const { comparison } = ran;
     if (comparison !== undefined) await writeFiles(call, comparison);

@@ -1,7 +1,8 @@
 /** Runs the variants of a planned comparison through the journal: in this process, as one shard, or on a queue. */
 
 import { join } from 'node:path';
-import { compareAll } from '../../campaigns/compare/compare-all.ts';
+import { variantNames } from '../../../simulation/compare/assemble-comparison.ts';
+import { type ComparedAll, compareAll } from '../../campaigns/compare/compare-all.ts';
 import {
   type JournaledRun,
   type RanComparison,
@@ -11,6 +12,7 @@ import {
 import { type FinishedRuns, openFinishedRuns, scenarioKeys } from '../../campaigns/journal/finished-runs.ts';
 import { collectVariants } from '../../campaigns/queue/collect-results.ts';
 import type { QueueConnection } from '../../campaigns/queue/connection.ts';
+import type { RecordFolder, RunOfVariant } from '../../campaigns/records/record-folder.ts';
 import { isOwn, pieceOf, type Shard } from '../../campaigns/shards/shard.ts';
 import { commandText } from '../../process/command-text.ts';
 import { currentBuild } from '../parts/command-line.ts';
@@ -20,6 +22,7 @@ import { reportJournaledRuns } from '../parts/journal-notices.ts';
 import { watchRunTime } from '../parts/long-run-notice.ts';
 import { PORTIONS, type ProgressBar, type ProgressLine, trackProgress } from '../parts/progress.ts';
 import { followed, tellCampaign } from '../parts/queueing.ts';
+import { withRecords } from '../parts/record-options.ts';
 import { checkFinished, checkMerging, endShard, noteShard } from '../parts/sharding.ts';
 import { tuneForRuns } from '../parts/tune-for-runs.ts';
 import type { CompareArguments } from './compare-arguments.ts';
@@ -56,6 +59,7 @@ export const workerOptions = (
 
 interface OpenJournal {
   readonly journal: FinishedRuns<JournaledRun>;
+  readonly records: RecordFolder | undefined;
   /** By variant. */
   readonly keys: readonly string[];
   readonly seeds: readonly number[];
@@ -63,15 +67,34 @@ interface OpenJournal {
   readonly wanted: number;
 }
 
-/** Says which runs are finished already. For `merge`, throws a UsageError unless all are. */
-function openJournal({ args, plan, folder }: CompareCall): OpenJournal {
+/** Does the work with the journal and the records of the call. Also writes the manifest of a shard, and checks the shards of a merge. */
+function withJournal<Ran extends { readonly runs?: readonly RunOfVariant[] }>(
+  call: CompareCall,
+  work: (opened: OpenJournal) => Promise<Ran>,
+  isInterrupted: (ran: Ran) => boolean,
+): Promise<Ran> {
+  const { args, plan, label, folder } = call;
   const { scenarios, plugins, shard } = plan;
-  const { skip, resume, merging } = args;
+  const keys = scenarioKeys(scenarios, { ...currentBuild(), plugins, skip: args.skip });
+  if (shard !== undefined) noteShard(folder, shard, { command: 'compare', keys, args });
+  if (args.merging !== undefined) checkMerging(args.merging, args.file, keys, folder);
+  return withRecords(
+    { label, folder, args, request: plan.records, names: variantNames(plan.context), keys },
+    async (records) => work(openJournal(call, keys, records)),
+    (ran) => ({ runs: ran.runs ?? [], isComplete: !isInterrupted(ran) }),
+  );
+}
+
+/** Says which runs are finished already. For `merge`, throws a UsageError unless all are. */
+function openJournal(
+  { args, plan, folder }: CompareCall,
+  keys: readonly string[],
+  records: RecordFolder | undefined,
+): OpenJournal {
+  const { scenarios, shard } = plan;
+  const { resume, merging } = args;
   const file = join(folder, 'runs.jsonl');
   const build = currentBuild();
-  const keys = scenarioKeys(scenarios, { ...build, plugins, skip });
-  if (shard !== undefined) noteShard(folder, shard, { command: 'compare', keys, args });
-  if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
   const journal = openFinishedRuns<JournaledRun>({
     file: args.report ? file : undefined,
     keys,
@@ -84,7 +107,9 @@ function openJournal({ args, plan, folder }: CompareCall): OpenJournal {
   const wanted = seeds.flatMap((seed, i) =>
     keys.flatMap((key, variant) => {
       const piece = pieceOf(i, variant, keys.length);
-      return isOwn(shard, piece) ? [{ piece, isThere: journal.has(key, seed) }] : [];
+      return isOwn(shard, piece)
+        ? [{ piece, isThere: journal.has(key, seed) && records?.has({ variant, seed }) !== false }]
+        : [];
     }),
   );
   const missing = wanted.filter(({ isThere }) => !isThere).map(({ piece }) => piece);
@@ -93,25 +118,28 @@ function openJournal({ args, plan, folder }: CompareCall): OpenJournal {
     const there = wanted.length - missing.length;
     reportJournaledRuns({ ...journal, file, there, wanted: wanted.length }, build, resume);
   }
-  return { journal, keys, seeds, wanted: wanted.length };
+  return { journal, records, keys, seeds, wanted: wanted.length };
 }
 
 export async function runShard(call: CompareCall, shard: Shard): Promise<ExitCode> {
   const { args, plan, label, folder, signal } = call;
   const { scenarios, jobs, plugins } = plan;
-  const { journal, keys, seeds, wanted } = openJournal(call);
-  const progress = trackProgress(label, wanted, call.caller.progress);
-  const { runs, needed, interrupted } = await compareAll({
-    scenarios,
-    seeds,
-    shard,
-    jobs,
-    plugins,
-    skip: args.skip,
-    signal,
-    ...throughJournal(journal, keys),
-    onProgress: withRunTime(call, wanted, progress),
-  }).finally(progress.end);
+  const work = ({ journal, records, keys, seeds, wanted }: OpenJournal): Promise<ComparedAll> => {
+    const progress = trackProgress(label, wanted, call.caller.progress);
+    return compareAll({
+      scenarios,
+      seeds,
+      shard,
+      jobs,
+      plugins,
+      skip: args.skip,
+      records,
+      signal,
+      ...throughJournal(journal, keys),
+      onProgress: withRunTime(call, wanted, progress),
+    }).finally(progress.end);
+  };
+  const { runs, needed, interrupted } = await withJournal(call, work, (ran) => ran.interrupted);
   return endShard(folder, shard, { runs: runs.length, of: needed, interrupted }, call.caller.onShard);
 }
 
@@ -135,12 +163,22 @@ export interface RanVariants extends RanComparison {
   readonly workersDiffer: boolean;
 }
 
-export async function runVariants(call: CompareCall, connection: QueueConnection | undefined): Promise<RanVariants> {
+export const runVariants = (call: CompareCall, connection: QueueConnection | undefined): Promise<RanVariants> =>
+  withJournal(
+    call,
+    (opened) => runAllVariants(call, connection, opened),
+    (ran) => ran.comparison?.interrupted !== false,
+  );
+
+async function runAllVariants(
+  call: CompareCall,
+  connection: QueueConnection | undefined,
+  { journal, records, keys, wanted }: OpenJournal,
+): Promise<RanVariants> {
   const { args, plan, label, folder, signal, progress, early } = call;
   const { scenarios, context, jobs, plugins } = plan;
   const { skip, resume } = args;
   tuneForRuns(scenarios, jobs, skip);
-  const { journal, keys, wanted } = openJournal(call);
   const isFixed = context.until === undefined && !context.isStaged;
   let update: ProgressLine['update'] | undefined;
   const campaign =
@@ -169,6 +207,7 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     handedIn: new Set([...(plan.handIns?.students.keys() ?? []), ...oneFunctionVariants(plan.overrides)]),
     keys,
     journal,
+    records,
     jobs,
     plugins,
     skip,

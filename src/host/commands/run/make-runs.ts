@@ -7,6 +7,7 @@ import { scenarioKeys } from '../../campaigns/journal/finished-runs.ts';
 import { openRunJournal } from '../../campaigns/journal/run-journal.ts';
 import { collectRuns } from '../../campaigns/queue/collect-results.ts';
 import type { QueueConnection } from '../../campaigns/queue/connection.ts';
+import type { RecordFolder } from '../../campaigns/records/record-folder.ts';
 import { type Simulated, type SimulateOptions, seedsOf, simulateAll } from '../../campaigns/run/simulate-all.ts';
 import {
   type PreciseRuns,
@@ -22,6 +23,7 @@ import { watchRunTime } from '../parts/long-run-notice.ts';
 import { sayLook } from '../parts/precision-options.ts';
 import { PORTIONS } from '../parts/progress.ts';
 import { followed, tellCampaign } from '../parts/queueing.ts';
+import { withRecords } from '../parts/record-options.ts';
 import { describeSlowRun } from '../parts/report-problems.ts';
 import { checkFinished, checkMerging, noteShard } from '../parts/sharding.ts';
 import { sayFilling } from '../parts/trace-options.ts';
@@ -40,9 +42,29 @@ export interface MadeRuns {
 }
 
 /** `connection`: to the workers' queue; undefined if this machine makes the runs. */
-export async function makeRuns(
+export function makeRuns(
   job: Job,
   connection: QueueConnection | undefined,
+  onRun: (run: FinishedRun) => void,
+): Promise<MadeRuns> {
+  const { scenario, args, label, folder, plugins, shard } = job;
+  const keys = scenarioKeys([scenario], { ...currentBuild(), plugins, skip: args.skip });
+  if (shard !== undefined) noteShard(folder, shard, { command: 'run', keys, args });
+  if (args.merging !== undefined) checkMerging(args.merging, args.files[0], keys, folder);
+  return withRecords(
+    { label, folder, args, request: job.records, names: [label], keys },
+    (records) => simulateRuns(job, connection, records, onRun),
+    ({ simulated: { runs, interrupted } }) => ({
+      runs: runs.map(({ result }) => ({ variant: 0, seed: result.seed })),
+      isComplete: !interrupted,
+    }),
+  );
+}
+
+async function simulateRuns(
+  job: Job,
+  connection: QueueConnection | undefined,
+  records: RecordFolder | undefined,
   onRun: (run: FinishedRun) => void,
 ): Promise<MadeRuns> {
   const { scenario, args, timelineSeed, shard, progress } = job;
@@ -57,7 +79,7 @@ export async function makeRuns(
   };
   let traced: TraceOutcome | undefined;
   try {
-    const journal = openJournal(job, seeds);
+    const journal = openJournal(job, seeds, records);
     const known = seeds.filter((seed) => journal?.known.has(seed)).length;
     for (const run of journal?.known.values() ?? []) onRun(run);
     const toMake = seeds.length * passes - known;
@@ -75,6 +97,7 @@ export async function makeRuns(
         traced = outcome;
       },
       onSlowRun: (notice) => warn(describeSlowRun(notice)),
+      records,
       known: journal?.known,
       onRun(run) {
         journal?.append(run);
@@ -124,16 +147,19 @@ export async function makeRuns(
   }
 }
 
-/** Undefined with --no-report. Also writes the manifest of a shard, and checks the shards of a merge. */
-function openJournal(job: Job, seeds: readonly number[]): ReturnType<typeof openRunJournal> | undefined {
-  const { scenario, args, folder, shard } = job;
+/** Undefined with --no-report. For `merge`, throws a UsageError unless all runs are finished. */
+function openJournal(
+  job: Job,
+  seeds: readonly number[],
+  records: RecordFolder | undefined,
+): ReturnType<typeof openRunJournal> | undefined {
+  const { scenario, args } = job;
   const { merging } = args;
   const build = currentBuild();
-  const keys = scenarioKeys([scenario], { ...build, plugins: job.plugins, skip: args.skip });
-  if (shard !== undefined) noteShard(folder, shard, { command: 'run', keys, args });
-  if (merging !== undefined) checkMerging(merging, args.files[0], keys, folder);
   const shards = merging?.shards.map((each) => join(each.folder, 'runs.jsonl'));
-  const possibleSeeds = job.precision ? seedsOf({ ...scenario, runs: job.precision.maxRuns }) : seeds;
+  const possible = job.precision ? seedsOf({ ...scenario, runs: job.precision.maxRuns }) : seeds;
+  // A run whose records are missing has to be made again.
+  const possibleSeeds = possible.filter((seed) => records?.has({ variant: 0, seed }) !== false);
   const journal = args.report
     ? openRunJournal({ ...job, ...build, skip: args.skip, resume: args.resume, seeds: possibleSeeds, shards })
     : undefined;

@@ -7,6 +7,7 @@ import { learningWarnings } from '../../../scenario/memory/learning-warnings.ts'
 import type { Override } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
+import type { RecordsRequest } from '../../campaigns/records/record-folder.ts';
 import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import { loadScenario } from '../../files/load-scenario.ts';
@@ -18,6 +19,7 @@ import { asksForIncidents, readMethod, warningsFor } from '../parts/method-optio
 import { type choices, loadNamedPlugins } from '../parts/options.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import type { ProgressBar } from '../parts/progress.ts';
+import { checkSizeOfRecords } from '../parts/record-options.ts';
 import { invalidScenario, reportWarnings } from '../parts/report-problems.ts';
 import { usualFolder } from '../parts/result-folders.ts';
 import { shardFolder } from '../parts/sharding.ts';
@@ -41,6 +43,7 @@ export interface Job {
   readonly overrides: readonly Override[];
   readonly values: readonly string[];
   readonly trace: TraceRequest | undefined;
+  readonly records: RecordsRequest | undefined;
   readonly args: RunArguments;
   readonly caller: RunCaller;
   readonly formats: ReturnType<typeof choices<(typeof CHART_FORMATS)[number]>>;
@@ -56,7 +59,7 @@ type PlannedJob = Omit<Job, 'signal' | 'progress'>;
 
 /** Throws a UsageError for bad input. */
 export async function planJobs(args: RunArguments, request: RunRequest, caller: RunCaller): Promise<PlannedJob[]> {
-  const { runs, seed, jobs, chosenSeed, formats, out, trace, overrides, precision, shard } = request;
+  const { runs, seed, jobs, chosenSeed, formats, out, trace, records, overrides, precision, shard } = request;
   const plugins = await loadNamedPlugins(args);
   // Hashed now, because the files may be edited during the runs.
   const used = usedPlugins(args.plugin);
@@ -79,6 +82,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
     if (!each.ok) return [];
     const { scenario, source } = each;
     if (trace !== undefined) checkWindow(trace, scenario);
+    if (records !== undefined && args.merging === undefined)
+      checkSizeOfRecords(records, [{ name: label, scenario }], shard?.of);
     if (precision !== undefined && scenario.clients.length === 0) {
       throw new UsageError(`--precision needs an availability, and ${label} has no client: add a probe`);
     }
@@ -92,6 +97,7 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
     const values = options.overrides.map(([path, value]) => `${path}=${value}`);
     const method = readMethod(args, [scenario], {
       '--runs': runs !== undefined && !asksForIncidents(args),
+      '--records': records !== undefined,
       '--no-skip': !args.skip,
       '--trace': trace !== undefined,
       '--timeline-seed': chosenSeed !== undefined,
@@ -116,6 +122,7 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
         overrides,
         values,
         trace,
+        records,
         args,
         caller,
         formats,

@@ -22,6 +22,7 @@ import {
 } from '../parts/options.ts';
 import { PRECISION_OPTIONS, readPrecision } from '../parts/precision-options.ts';
 import { QUEUE_OPTION, readQueue } from '../parts/queueing.ts';
+import { RECORD_OPTIONS, readRecords } from '../parts/record-options.ts';
 import { readShard, SHARD_OPTION, type ShardArguments } from '../parts/sharding.ts';
 import { readTraceOptions, TRACE_OPTIONS } from '../parts/trace-options.ts';
 
@@ -72,6 +73,7 @@ export const RUN_OPTIONS = {
   },
   ...PAGE_OPTION,
   charts: { string: true, describe: `Also write each chart as ${CHART_FORMATS.join(', ')} (comma-separated)` },
+  ...RECORD_OPTIONS,
   ...TRACE_OPTIONS,
   'timeline-seed': {
     string: true,
@@ -141,6 +143,7 @@ export function readRunRequest(args: RunArguments) {
     formats,
     out,
     trace,
+    records: readRecords(args),
     overrides,
     precision,
     shard,

@@ -5,6 +5,7 @@ import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { CommandCaller } from '../parts/caller.ts';
 import { EXIT, type ExitCode } from '../parts/exit.ts';
 import { openQueue } from '../parts/queueing.ts';
+import { warnOfOldRecords, withoutSkippingForRecords } from '../parts/record-options.ts';
 import { completeResult, holdResultFolders } from '../parts/result-folders.ts';
 import type { MadeRuns } from './make-runs.ts';
 import { type Job, planJobs } from './plan-jobs.ts';
@@ -27,7 +28,8 @@ export interface JobReport {
 }
 
 /** Throws a UsageError for bad input. */
-export async function runFiles(args: RunArguments, caller: RunCaller): Promise<{ results: Result[]; exit: ExitCode }> {
+export async function runFiles(given: RunArguments, caller: RunCaller): Promise<{ results: Result[]; exit: ExitCode }> {
+  const args = withoutSkippingForRecords(given);
   const request = readRunRequest(args);
   const jobs = await planJobs(args, request, caller);
   const signal = caller.signal();
@@ -39,6 +41,7 @@ export async function runFiles(args: RunArguments, caller: RunCaller): Promise<{
     if (request.queue !== undefined) connection = await openQueue(request.queue);
     for (const [i, job] of jobs.entries()) {
       if (i > 0 && signal.aborted) break;
+      warnOfOldRecords(job.folder, args);
       const outcome = await runJob({ ...job, signal }, connection, request.seconds);
       if (outcome.result !== undefined) results.push(outcome.result);
       if (args.report && !signal.aborted) completeResult('run', job.folder);
