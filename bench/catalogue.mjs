@@ -25,6 +25,10 @@ export const CATALOGUE = {
       file: 'bench/speed/shares.mjs',
       summary: 'CPU time by part of the simulator',
     },
+    records: {
+      file: 'bench/speed/records.mjs',
+      summary: 'CPU time and memory of runs with --records, beside the same runs without',
+    },
     'absent-replica': {
       file: 'bench/speed/absent-replica.mjs',
       summary: 'the memory of each store while a replica is away for a day',

@@ -135,7 +135,7 @@ describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (pag
       /^.*: --resume reuses them\n|^.* in any run: it was never due\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n+|^.*warning: autoscaler can have little effect.*\n.*\n.*\n.*\n+/gm;
     // A long scenario says its method first, and a rough answer if the machine is slow.
     const said = stderr.replace(
-      /^.*(: estimating by incidents|: making sequential runs|no rough answer|the remaining samples|: So far|: A first remedy).*\n/gm,
+      /^.*(: estimating by incidents|: making sequential runs|no rough answer|the remaining samples|: So far|: A first remedy|records has the rows).*\n/gm,
       '',
     );
     const rest = finds ? said.replace(/^Seed \d+ fails with .*\nShrinking it.*\n/, '') : said;
@@ -277,6 +277,16 @@ describe('the docs', () => {
         .map(([link]) => `${page}: ${link}`),
     );
     expect(broken).toEqual([]);
+  });
+
+  it('show a run in steps, which have all of its requests', () => {
+    const cwd = usersProject();
+    writeFileSync(join(cwd, 'failovers.yaml'), filesOf('docs/records.md')[0][1]);
+    writeFileSync(join(cwd, 'steps.js'), blocks('docs/records.md', 'ts')[0]);
+    const { stdout } = spawnSync(process.execPath, ['steps.js'], { cwd, encoding: 'utf8' });
+    const counts = stdout.trim().split('\n').map(Number);
+    expect(counts).toHaveLength(5);
+    expect(counts.pop()).toBe(counts.reduce((sum, count) => sum + count));
   });
 
   it('show how to test a protocol and how to run a scenario from a program', () => {

@@ -40,6 +40,7 @@ import { findsItsCauses, hasSeveralSources } from './properties/measured-causes.
 import { conservesMessages, drains } from './properties/messages.ts';
 import { hasOneSource } from './properties/one-source.ts';
 import { picturesAgree, showsNothingEarly } from './properties/pictures.ts';
+import { rowsGiveMetrics } from './properties/records.ts';
 import { runEqualsCompare } from './properties/same-values.ts';
 import { namesItsSettings } from './properties/setting-causes.ts';
 import { advisesSoundWarmup, hasSettled } from './properties/settling.ts';
@@ -73,6 +74,7 @@ const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   'lost data': [recoversFromBackups],
   anything: [],
   'several seeds': [({ scenario }, { seed }) => runEqualsCompare(scenario, [seed, seed + 1, seed + 2])],
+  records: [({ scenario }, { seed }) => rowsGiveMetrics(scenario, seed)],
   rewritten: [noViolation, ignoresHowItIsWritten],
   skipping: [noViolation, ignoresSkipping],
   'fast-forward': [noViolation],

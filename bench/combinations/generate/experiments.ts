@@ -104,6 +104,16 @@ const CONDITIONS = {
       system.file.faults = [...drawAnyFaults(draw, system), { crash, mtbf: { exponential: '3min' }, repair: '10s' }];
     },
   },
+  records: {
+    weight: 0,
+    resizes: true,
+    durationSeconds: 90,
+    constraints: { harsh: true },
+    disturb(draw, system) {
+      if (draw.chance(0.5)) addChanges(draw, system, true);
+      system.file.faults = drawAnyFaults(draw, system);
+    },
+  },
   rewritten: {
     weight: 1,
     durationSeconds: 90,

@@ -52,10 +52,36 @@ function watchScaling(simulation: Simulation, take: NonNullable<RowTakers['scali
   });
 }
 
+/** A prime, so that the ids of all clients spread over the slots. */
+const SLOTS = 1021;
+
+/** Most requests end before their slot is needed again. A Map for all of them took a tenth of a run's time (`npm run bench -- records`). */
+class InFlightRequests {
+  private readonly recent = new Array<OperationObservation | undefined>(SLOTS).fill(undefined);
+  private readonly older = new Map<number, OperationObservation>();
+
+  add(invocation: OperationObservation): void {
+    const slot = invocation.id % SLOTS;
+    const earlier = this.recent[slot];
+    if (earlier !== undefined) this.older.set(earlier.id, earlier);
+    this.recent[slot] = invocation;
+  }
+
+  delete(id: number): void {
+    const slot = id % SLOTS;
+    if (this.recent[slot]?.id === id) this.recent[slot] = undefined;
+    else this.older.delete(id);
+  }
+
+  inOrder(): OperationObservation[] {
+    return [...this.older.values(), ...this.recent.flatMap((each) => each ?? [])].sort((a, b) => a.time - b.time);
+  }
+}
+
 /** Returns the function that hands on the requests in flight. */
 function watchRequests(simulation: Simulation, take: (row: RequestRow) => void): () => void {
   const { trace, cluster, scenario } = simulation;
-  const inFlight = new Map<number, OperationObservation>();
+  const inFlight = new InFlightRequests();
 
   /** A request that ends at once was refused by its own client, while that handled the reply to another one. */
   const serverOf = ({ time, invokedAt }: OperationObservation): string | undefined => {
@@ -86,13 +112,13 @@ function watchRequests(simulation: Simulation, take: (row: RequestRow) => void):
 
   trace.subscribe('operation', (operation) => {
     if (!isMeasured(simulation, operation.invokedAt)) return;
-    if (operation.type === 'invoke') inFlight.set(operation.id, operation);
+    if (operation.type === 'invoke') inFlight.add(operation);
     else {
       inFlight.delete(operation.id);
       take(rowOf(operation));
     }
   });
   return () => {
-    for (const operation of inFlight.values()) take(rowOf(operation));
+    for (const operation of inFlight.inOrder()) take(rowOf(operation));
   };
 }

@@ -23,6 +23,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
   'lost data': breadth({ ci: 1, full: 8 }),
   anything: breadth({ ci: 2, full: 12 }),
   'several seeds': breadth({ ci: 2, full: 12 }),
+  records: breadth({ ci: 2, full: 12 }),
   rewritten: breadth({ ci: 1, full: 4 }),
   skipping: breadth({ ci: 1, full: 4 }),
   'fast-forward': breadth({ ci: 1, full: 4 }),

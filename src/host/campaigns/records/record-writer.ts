@@ -7,6 +7,7 @@ import { formatBytes } from '../../../core/units/format-quantity.ts';
 import type { RowTakers, TableName } from '../../../simulation/records/tables.ts';
 import { makeFolder, temporaryName } from '../../files/write-file.ts';
 import { UsageError } from '../../process/usage-error.ts';
+import { type Cell, CsvBytes } from './csv-bytes.ts';
 
 export interface RecordsTask {
   readonly folder: string;
@@ -35,17 +36,13 @@ const overLimit = (limit: number): string =>
   `the records have reached their limit of ${formatBytes(limit)}. The finished runs are saved: ` +
   'continue with --resume and a higher --records-limit, or choose tables with --records-only';
 
-type Cell = string | number | boolean | undefined;
-
-const BATCH_CHARACTERS = 1 << 16;
-/** Names of clients, servers and outcomes fit, and keys need not. */
-const REMEMBERED_TEXTS = 4096;
+const BATCH_BYTES = 1 << 16;
 
 class TableFile {
   readonly path: string;
   rows = 0;
   bytes = 0;
-  text = '';
+  readonly csv = new CsvBytes();
   handle: number | undefined = undefined;
 
   constructor(path: string) {
@@ -59,12 +56,12 @@ export class RecordWriter {
   failure: WriteFailure | undefined = undefined;
   private readonly task: RecordsTask;
   private readonly files = new Map<TableName, TableFile>();
-  private readonly fields = new Map<string, string>();
-  private readonly prefix: string;
+  /** The first two fields of every row. */
+  private readonly prefix: Uint8Array;
 
   constructor(task: RecordsTask) {
     this.task = task;
-    this.prefix = `${csvField(task.variant)},${task.seed}`;
+    this.prefix = Buffer.from(`${csvField(task.variant)},${task.seed},`);
     this.takers = Object.fromEntries(
       task.tables.map((table) => {
         const file = new TableFile(join(task.folder, table, task.file));
@@ -88,25 +85,19 @@ export class RecordWriter {
   }
 
   private add(file: TableFile, row: Record<string, Cell>): void {
-    if (file.rows++ === 0) file.text = `variant,seed,${Object.keys(row).join(',')}\n`;
-    let line = this.prefix;
-    for (const column in row) line += `,${this.fieldOf(row[column])}`;
-    file.text += `${line}\n`;
-    if (file.text.length >= BATCH_CHARACTERS) this.flush(file);
-  }
-
-  private fieldOf(cell: Cell): string {
-    if (typeof cell !== 'string') return csvField(cell);
-    const known = this.fields.get(cell);
-    if (known !== undefined) return known;
-    const field = csvField(cell);
-    if (this.fields.size < REMEMBERED_TEXTS) this.fields.set(cell, field);
-    return field;
+    const { csv } = file;
+    if (file.rows++ === 0) {
+      for (const column of ['variant', 'seed', ...Object.keys(row)]) csv.add(column);
+      csv.endLine();
+    }
+    csv.addFields(this.prefix);
+    for (const column in row) csv.add(row[column]);
+    csv.endLine();
+    if (csv.length >= BATCH_BYTES) this.flush(file);
   }
 
   private flush(file: TableFile): void {
-    let rest = Buffer.from(file.text);
-    file.text = '';
+    let rest = file.csv.drain();
     if (this.failure !== undefined || rest.length === 0) return;
     file.bytes += rest.length;
     const { path } = file;
