@@ -52,7 +52,7 @@ const CHOICES = {
 /** Results use these names themselves. */
 const RESERVED = ['series', 'withoutTotals'];
 
-const EXAMPLE = "{ picks: { title: 'picks', measures: 'sum', unit: 'count' } }";
+export const METRICS_EXAMPLE = "{ picks: { title: 'picks', measures: 'sum', unit: 'count' } }";
 
 function problemOf(name: string, metric: PolicyMetric): string | undefined {
   if (!/^[a-z][A-Za-z\d]*$/.test(name) || name in {} || RESERVED.includes(name))
@@ -73,7 +73,7 @@ function problemOf(name: string, metric: PolicyMetric): string | undefined {
 export function checkMetrics(metered: MeteredAlgorithm): void {
   const { name: algorithm, metrics: declared } = metered;
   if (typeof (declared ?? {}) !== 'object' || (Array.isArray(declared) && declared.length > 0))
-    throw new TypeError(`the metrics of ${algorithm} must be an object such as ${EXAMPLE}`);
+    throw new TypeError(`the metrics of ${algorithm} must be an object such as ${METRICS_EXAMPLE}`);
   for (const [name, metric] of Object.entries(declared ?? {})) {
     const problem = problemOf(name, metric);
     if (problem !== undefined) throw new TypeError(`the metric "${name}" of ${algorithm} ${problem}`);

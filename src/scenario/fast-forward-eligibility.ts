@@ -19,6 +19,7 @@ export function usesFastForward(scenario: Scenario): boolean {
 export type Shortcuts = 'fast-forward' | 'skipping' | 'none';
 
 export function shortcutOf(scenario: Scenario): Shortcuts {
+  if (scenario.wholeRunsFor !== undefined) return 'none';
   if (usesFastForward(scenario)) return 'fast-forward';
   return whyNoIdleSkips(scenario) === undefined ? 'skipping' : 'none';
 }
@@ -26,6 +27,7 @@ export function shortcutOf(scenario: Scenario): Shortcuts {
 /** Why every second of the scenario is simulated, as a clause; undefined if time is skipped or extrapolated. */
 export function whyAllIsSimulated(scenario: Scenario): string | undefined {
   if (shortcutOf(scenario) !== 'none') return undefined;
+  if (scenario.wholeRunsFor !== undefined) return `${scenario.wholeRunsFor} needs whole runs`;
   const obstacle = whyNoFastForward(scenario);
   return obstacle === undefined
     ? 'runs of this length are simulated in full'

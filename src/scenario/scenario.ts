@@ -66,6 +66,8 @@ export interface Scenario {
   readonly verify: VerifySpec;
   /** Whether busy services are fast-forwarded. Absent: in runs that would otherwise take long. */
   readonly fastForward?: 'always' | 'never';
+  /** What its runs simulate every second for, such as a metric: see `whole-runs.ts`. It is no key of the file. */
+  readonly wholeRunsFor?: string;
   /** Absent: idle time is skipped where that is possible. */
   readonly skipIdle?: false;
   /** Measures the metrics `traffic.*`, for which every second is simulated. */

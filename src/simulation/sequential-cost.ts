@@ -20,6 +20,7 @@ const EVENTS_PER_DISTURBANCE = 75;
 /** Over all runs. It does not foresee overload or backlogs, which are simulated in full. */
 export function sequentialCpuSeconds(scenario: Scenario): number {
   const { events, expectedEvents } = estimateCost(scenario);
+  if (scenario.wholeRunsFor !== undefined) return events / EVENTS_PER_CPU_SECOND;
   const { services, maintenance, faults, duration, runs } = scenario;
   const planned = plannedChanges(services, maintenance).length;
   const disturbances = faults.reduce((sum, fault) => sum + occurrencesOf(fault, scenario), planned);

@@ -1,12 +1,12 @@
-/** An eviction policy from `export function evict(entries, random)`. An eviction takes time in proportion to the entries. */
+/** An eviction policy from `export function evict(entries, random, environment)`. An eviction takes time in proportion to the entries. */
 import { mix32 } from '../../core/hash.ts';
 import type { CacheEnvironment, Evictor } from '../caching/cache-policy.ts';
 import { cachePolicies, registerCachePolicy } from '../caching/registry.ts';
 import { chooseFrom, type ListChoice } from './choose-from.ts';
-import { type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { commonPart, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
 import { strictPrototype } from './strict-fields.ts';
 
-/** An entry of a full cache. Ages count the cache's insertions and hits, since a policy has no clock. */
+/** An entry of a full cache. Ages count the cache's insertions and hits. */
 export interface EvictedEntry {
   readonly index: number;
   /** The hash of its key, an integer in [0, 2³²). It depends on the seed, so that a file cannot list the popular keys. */
@@ -33,6 +33,7 @@ const ENTRY = strictPrototype('an entry');
 function createEvictor(name: string, instantiate: Instantiate, environment: CacheEnvironment): Evictor {
   const random = seededRandom(() => environment.random());
   const evict = instantiate(random);
+  const common = commonPart(environment);
   const choice: ListChoice = { name, noun: 'cache policy', item: 'an entry', prototype: ENTRY };
   /** In the order of insertion. */
   const records = new Map<number, EntryRecord>();
@@ -62,7 +63,7 @@ function createEvictor(name: string, instantiate: Instantiate, environment: Cach
           idle: now - usedAt,
         }),
       );
-      const { entry } = held[chooseFrom(entries, (list) => evict(list, random), choice)];
+      const { entry } = held[chooseFrom(entries, (list) => evict(list, random, common), choice)];
       records.delete(entry);
       return entry;
     },

@@ -5,6 +5,8 @@
  */
 import type { AlgorithmEntry } from '../../core/parameters.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
+import type { AlgorithmEnvironment } from '../algorithm-environment.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
 
 export type FunctionName = 'pick' | 'scale' | 'evict';
 
@@ -27,7 +29,7 @@ export interface OneFunctionKind {
   /** The key of a service that names it. */
   readonly key: string;
   isRegistered(name: string): boolean;
-  register(entry: AlgorithmEntry, instantiate: Instantiate): void;
+  register(entry: AlgorithmEntry & MeteredAlgorithm, instantiate: Instantiate): void;
 }
 
 export function seededRandom(stream: RandomStream): SeededRandom {
@@ -37,6 +39,14 @@ export function seededRandom(stream: RandomStream): SeededRandom {
   };
   return Object.assign(() => stream(), { pick });
 }
+
+/** The last argument of every function. It has only the common members, so a function sees no more of the pool than its list shows. */
+export const commonPart = (given: Partial<AlgorithmEnvironment> | undefined): AlgorithmEnvironment =>
+  Object.freeze({
+    now: () => given?.now?.() ?? 0,
+    random: () => given?.random?.() ?? 0,
+    record: (metric: string, value: number) => given?.record?.(metric, value),
+  });
 
 /** For a syntax error in the script after the end of the file, whose own message is about that script. */
 export const ENDS_EARLY = 'SyntaxError: the file ends too early, or its brackets do not match';

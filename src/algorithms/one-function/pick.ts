@@ -1,9 +1,9 @@
-/** A balancer from `export function pick(servers, random, request)`. */
+/** A balancer from `export function pick(servers, random, request, environment)`. */
 import { toSeconds } from '../../core/time.ts';
 import type { Backend, Balancer, BalancerEnvironment } from '../balancing/balancer.ts';
 import { balancingAlgorithms, registerBalancing } from '../balancing/registry.ts';
 import { chooseFrom, type ListChoice } from './choose-from.ts';
-import { type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { commonPart, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
 import { strictPrototype } from './strict-fields.ts';
 
 /** An available server, as far as this balancer knows it. */
@@ -34,6 +34,7 @@ const REQUEST = strictPrototype('the request');
 function createBalancer(name: string, instantiate: Instantiate, environment: BalancerEnvironment): Balancer {
   const random = seededRandom(() => environment.random());
   const pick = instantiate(random);
+  const common = commonPart(environment);
   const choice: ListChoice = { name, noun: 'balancer', item: 'a server', prototype: SERVER };
   let backends: readonly Backend[] = [];
   let records: ServerRecord[] = [];
@@ -53,7 +54,7 @@ function createBalancer(name: string, instantiate: Instantiate, environment: Bal
       });
       const request: PickedRequest = { key, time: toSeconds(environment.now()) };
       Object.setPrototypeOf(request, REQUEST);
-      return positions[chooseFrom(servers, (list) => pick(list, random, request), choice)];
+      return positions[chooseFrom(servers, (list) => pick(list, random, request, common), choice)];
     },
     sent(backend) {
       records[backend].inFlight++;

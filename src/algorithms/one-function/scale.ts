@@ -1,11 +1,12 @@
-/** An autoscaler from `export function scale(pool, random)`. */
+/** An autoscaler from `export function scale(pool, random, environment)`. */
 import { blame } from '../../core/blame.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { toSeconds } from '../../core/time.ts';
+import type { AlgorithmEnvironment } from '../algorithm-environment.ts';
 import type { Autoscaler, ReplicaBounds, ScalingObservation } from '../autoscaling/autoscaler.ts';
 import { decide } from '../autoscaling/parts/decide.ts';
 import { autoscalingAlgorithms, registerAutoscaling } from '../autoscaling/registry.ts';
-import { describeValue, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
+import { commonPart, describeValue, type Instantiate, type OneFunctionKind, seededRandom } from './one-function.ts';
 import { strictPrototype } from './strict-fields.ts';
 
 /** The pool as the metric pipeline shows it: averaged, and late. */
@@ -44,15 +45,20 @@ function poolOf(observation: ScalingObservation, { min, max }: ReplicaBounds): S
   };
 }
 
-function createAutoscaler(name: string, instantiate: Instantiate, bounds: ReplicaBounds): Autoscaler {
-  // The contract of autoscalers has no random stream, so every run has the same draws.
+function createAutoscaler(
+  name: string,
+  instantiate: Instantiate,
+  bounds: ReplicaBounds,
+  environment: AlgorithmEnvironment,
+): Autoscaler {
+  // Every run has the same draws here. Those of `environment.random` depend on the seed.
   const random = seededRandom(randomStream(0, 'one-function/scale'));
   const scale = instantiate(random);
   return {
     decide(observation) {
       if (observation.queueLength === undefined)
         return decide(observation, bounds, observation.replicas, 'no metrics yet');
-      const wanted = scale(Object.setPrototypeOf(poolOf(observation, bounds), POOL), random);
+      const wanted = scale(Object.setPrototypeOf(poolOf(observation, bounds), POOL), random, environment);
       if (typeof wanted !== 'number' || Number.isNaN(wanted))
         throw blame(
           name,
@@ -74,6 +80,6 @@ export const scaleKind: OneFunctionKind = {
     registerAutoscaling({
       ...entry,
       wakesOnCall: true,
-      create: (_, bounds) => createAutoscaler(entry.name, instantiate, bounds),
+      create: (_, bounds, environment) => createAutoscaler(entry.name, instantiate, bounds, commonPart(environment)),
     }),
 };

@@ -3,13 +3,16 @@
  * same numbers. The scope keeps honest code repeatable; it is no sandbox.
  */
 import { blame } from '../../core/blame.ts';
+import { METRICS_EXAMPLE } from '../metric-registry.ts';
+import type { MeteredAlgorithm } from '../own-metrics.ts';
+import { exportedMetrics } from './exported-metrics.ts';
 import { type FileLog, type FileScope, fileScope, scopedGlobals } from './file-scope.ts';
 import { freezeBuiltIns, SHARED_GLOBALS } from './freeze-built-ins.ts';
 import { ONE_FUNCTION_KINDS } from './kinds.ts';
 import type { OneFunctionKind, SeededRandom, UserFunction } from './one-function.ts';
 
 /** The value of the script. It evaluates the file, and returns what the file calls by the name of the function. */
-export type FileFactory = (scope: FileScope) => unknown;
+export type FileFactory = ((scope: FileScope) => unknown) & Pick<MeteredAlgorithm, 'metrics'>;
 
 /** The lines of the script that precede the file. Columns are those of the file. */
 export const LINES_BEFORE_FILE = 1;
@@ -51,6 +54,8 @@ export function whyNotOfKind(text: string, { functionName, noun }: WantedExport)
   if (hasDefaultExport(text)) return `the ${noun} must have no default export: ${wanted}`;
   if (/^\s*import(?:\s+(?!type\b)\w|\s*[{*'"])/m.test(text))
     return `the ${noun} cannot import other files: copy what it needs into it`;
+  if (exportsName(text, 'metrics') && exportedMetrics(text) === undefined)
+    return `the ${noun} must write its metrics as plain values: \`export const metrics = ${METRICS_EXAMPLE}\``;
   return exportsName(text, functionName)
     ? undefined
     : `the ${noun} exports no function named ${functionName}: ${wanted}`;
@@ -89,16 +94,19 @@ export function scriptOf(text: string, name: string): string {
   const fence = unspelledName(text);
   const call = `(function () {\n${bodyOf(text)}\n;return ${name}; })()`;
   const file = `new class { ${fence}; value = ${call}; isClosed = ${fence} in this }().value`;
-  return `(() => { const { ${SHARED_GLOBALS} } = globalThis; return ({ ${scopedGlobals()} }) => ${file}; })()`;
+  const metrics = JSON.stringify(exportsName(text, 'metrics') ? exportedMetrics(text) : undefined);
+  const factory = `Object.assign(({ ${scopedGlobals()} }) => ${file}, { metrics: ${metrics} })`;
+  return `(() => { const { ${SHARED_GLOBALS} } = globalThis; return ${factory}; })()`;
 }
 
 /** A factory that freezes the built-ins of its thread before it evaluates the file. */
-export const isolated =
-  (factory: FileFactory): FileFactory =>
-  (scope) => {
+export function isolated(factory: FileFactory): FileFactory {
+  const evaluate = (scope: FileScope): unknown => {
     freezeBuiltIns();
     return factory(scope);
   };
+  return Object.assign(evaluate, { metrics: factory.metrics });
+}
 
 export interface StudentFile {
   readonly factory: FileFactory;
@@ -123,7 +131,16 @@ export function registerOneFunction(file: OneFunctionFile): void {
     if (typeof exported === 'function') return exported as UserFunction;
     throw blame(name, new TypeError(`the ${kind.noun} ${name} exports a ${kind.functionName} that is no function`));
   };
-  kind.register({ name, summary: `the function ${kind.functionName} of a file`, source: '', options: {} }, instantiate);
+  kind.register(
+    {
+      name,
+      metrics: file.factory.metrics,
+      summary: `the function ${kind.functionName} of a file`,
+      source: '',
+      options: {},
+    },
+    instantiate,
+  );
 }
 
 /** Makes a name valid in scenarios where its code must not run, or cannot. */

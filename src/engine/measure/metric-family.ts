@@ -39,6 +39,8 @@ export interface DeclaredMetric<Run = never, Summarized = never> extends MetricM
   readonly series?: boolean;
   /** The kind itself accounts for skipped and fast-forwarded time. Otherwise a `MetricMeter` leaves it out of a run that has such time. */
   readonly coversSkippedTime?: boolean;
+  /** A run that skips or extrapolates time leaves it out. See `scenario/whole-runs.ts`. */
+  readonly needsWholeRun?: boolean;
   /** It follows single keys or sessions, so the statistical fast-forward may omit it. */
   readonly perKey?: boolean;
   /** `compare` ranks by it unless metrics are named. Quantiles name the one to rank by. */

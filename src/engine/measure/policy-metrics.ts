@@ -26,7 +26,10 @@ export const policyFamily: MetricFamily = {
   get metrics() {
     if (declaredFrom === policyMetrics()) return declared;
     declaredFrom = policyMetrics();
-    const entries = [...declaredFrom].map(([name, metric]) => [name, declarationOf(metric)]);
+    const entries = [...declaredFrom].map(([name, metric]) => [
+      name,
+      { ...declarationOf(metric), needsWholeRun: true },
+    ]);
     declared = { ...stored, ...Object.fromEntries(entries) };
     return declared;
   },

@@ -11,6 +11,7 @@ import { printCompare } from '../../scenario/print/print-scenario.ts';
 import { printText } from '../../scenario/print/print-text.ts';
 import { layOut } from '../../scenario/print/yaml-layout.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { metricsAskedBy, wholeRunsWarning, withWholeRuns } from '../../scenario/whole-runs.ts';
 import { nodeAt, without } from '../../scenario/yaml/paths.ts';
 import { assembleComparison, type ComparedRun } from '../../simulation/compare/assemble-comparison.ts';
 import { withValues } from '../../simulation/compare/axes.ts';
@@ -106,13 +107,25 @@ export class LabComparison {
     if (spec.vary.some(({ isSearched }) => isSearched))
       return { kind: 'command', reason: messages.needsCommand('a range without steps') };
     if (overrides.length > LIMITS.variants) return { kind: 'command', reason: messages.tooLarge };
-    const { scenarios, problems, warnings, statesRuns } = loadVariants(this.source, overrides, {
+    const {
+      scenarios: loaded,
+      problems,
+      warnings,
+      statesRuns,
+    } = loadVariants(this.source, overrides, {
       overrides: this.controlled,
       force: true,
     });
     if (problems.length > 0) return { kind: 'invalid', problems: problems.map(({ problem }) => problem.message) };
+    const asked = { metrics: metricsAskedBy(spec) };
+    const scenarios = loaded.map((scenario) => withWholeRuns(scenario, asked));
+    const unmeasured = wholeRunsWarning(scenarios, asked);
+    if (unmeasured !== undefined) return { kind: 'command', reason: unmeasured };
     const [{ runs }] = scenarios;
-    const events = scenarios.reduce((sum, scenario) => sum + estimateCost(scenario).expectedEvents, 0);
+    const events = scenarios.reduce(
+      (sum, scenario) => sum + estimateCost(scenario)[scenario.wholeRunsFor ? 'events' : 'expectedEvents'],
+      0,
+    );
     if (runs * scenarios.length > LIMITS.runs || events > LIMITS.events)
       return { kind: 'command', reason: messages.tooLarge };
     if (scenarios.every((scenario) => chooseMethod(scenario).name === 'incidents'))

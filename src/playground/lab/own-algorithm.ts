@@ -26,6 +26,11 @@ export const ownAlgorithm = (functionName: FunctionName, log: OneFunctionFile['l
     const kind = ONE_FUNCTION_KINDS[functionName];
     let name = 'mine';
     for (let n = 2; kind.isRegistered(name); n++) name = `mine-${n}`;
-    registerOneFunction({ name, kind, factory: observed(ownFactory(), onCall), log });
+    registerOneFunction({
+      name,
+      kind,
+      factory: Object.assign(observed(ownFactory(), onCall), { metrics: ownFactory().metrics }),
+      log,
+    });
     return name;
   });

@@ -31,6 +31,7 @@ const whyStreamsTimeOut = ({ streamTimeout }: Scenario['topology']): string | un
 /** `services` and `clients` have tables of their own. */
 export const scenarioSettings = declareSettings<Scenario>({
   fastForward: { memory: 0, drift: whyNever, everyRequest: whyNever },
+  wholeRunsFor: { memory: 0 },
   skipIdle: { memory: 0, neverIdle: () => obstacles.sets('skipIdle: false') },
   topology: { memory: 0, drift: whyStreamsTimeOut, everyRequest: whyStreamsTimeOut, neverIdle: whyStreamsTimeOut },
   clients: {

@@ -4,7 +4,7 @@ import type { PolicyMetric } from '../../algorithms/own-metrics.ts';
 import { checkMembers } from '../../core/add-to-registry.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import { MINUTE } from '../../core/time.ts';
-import { declarationOf, type MetricFamily } from '../../engine/measure/metric-family.ts';
+import { type DeclaredMetric, declarationOf, type MetricFamily } from '../../engine/measure/metric-family.ts';
 import { declareSettings, NO_MEMORY, within } from '../../engine/service-runtime/declared-settings.ts';
 import { addServiceKind, withKind } from '../../engine/service-runtime/registry.ts';
 import type { BaseSpec } from '../../engine/service-runtime/service.ts';
@@ -82,7 +82,14 @@ function declarationsOf(metrics: NonNullable<KindDeclaration['metrics']>): Metri
   // The family reports a declaration that is no object.
   if (typeof metrics !== 'object' || metrics === null) return metrics;
   const entries = Object.entries(metrics as Readonly<Record<string, PolicyMetric>>);
-  return Object.fromEntries(entries.map(([name, metric]) => [name, metric?.measures ? declarationOf(metric) : metric]));
+  return Object.fromEntries(
+    entries.map(([name, metric]) => {
+      const declared: DeclaredMetric = metric?.measures ? declarationOf(metric) : metric;
+      // Only counters are extrapolated.
+      const isNoCounter = declared?.over === 'quantiles' || declared?.over === 'max' || declared?.measures === 'mean';
+      return [name, isNoCounter ? { ...declared, needsWholeRun: true } : declared];
+    }),
+  );
 }
 
 function kindOfServers(definition: ServiceKindDefinition): Kind {

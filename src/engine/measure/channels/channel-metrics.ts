@@ -4,6 +4,8 @@
  */
 import { type MetricFamily, titled } from '../metric-family.ts';
 
+const total = (...meaning: Parameters<typeof titled>) => ({ ...titled(...meaning), needsWholeRun: true });
+
 export const compressionFamily: MetricFamily = {
   section: 'compression',
   position: 100,
@@ -13,9 +15,9 @@ export const compressionFamily: MetricFamily = {
       ...titled('ratio of all traffic', 'number', 'higher'),
       weight: ({ bytesSent = 0 }: { readonly bytesSent?: number }) => bytesSent,
     },
-    bytesSent: titled('bytes sent', 'bytes', 'lower'),
-    bytesSaved: titled('bytes saved', 'bytes', 'higher'),
-    cpuTime: titled('CPU time of both ends', 'seconds', 'lower'),
+    bytesSent: total('bytes sent', 'bytes', 'lower'),
+    bytesSaved: total('bytes saved', 'bytes', 'higher'),
+    cpuTime: total('CPU time of both ends', 'seconds', 'lower'),
   },
 };
 
@@ -24,10 +26,10 @@ export const securityFamily: MetricFamily = {
   position: 110,
   title: 'Security, per run',
   metrics: {
-    handshakes: titled('handshakes', 'count', 'lower'),
-    resumed: titled('resumed sessions', 'count', 'neither'),
+    handshakes: total('handshakes', 'count', 'lower'),
+    resumed: total('resumed sessions', 'count', 'neither'),
     failedHandshakes: titled('refused certificates', 'count', 'lower'),
-    cpuTime: titled('CPU time of cryptography', 'seconds', 'lower'),
+    cpuTime: total('CPU time of cryptography', 'seconds', 'lower'),
     rejected: titled('false messages rejected', 'count', 'neither'),
     believed: titled('false messages believed', 'count', 'lower'),
     authorizerCalls: titled('calls for authorization', 'count', 'lower'),

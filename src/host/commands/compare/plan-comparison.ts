@@ -7,6 +7,7 @@ import { COST_LIMIT, estimateCost } from '../../../scenario/cost-estimate.ts';
 import { RUNS_MAX } from '../../../scenario/format/scenario-shape.ts';
 import { type Override, parseScenario } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { metricsAskedBy, withWholeRuns } from '../../../scenario/whole-runs.ts';
 import { assumptionsOf } from '../../../simulation/assumptions.ts';
 import type { ComparisonContext } from '../../../simulation/compare/assemble-comparison.ts';
 import { isComparedByIncidents } from '../../../simulation/compare/estimated-runs.ts';
@@ -24,7 +25,7 @@ import { CHART_FORMATS, type ChartFormat } from '../../files/write-report.ts';
 import { usedPlugins } from '../../plugins/plugin-files.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { currentBuild } from '../parts/command-line.ts';
-import { readMethod, warningsFor } from '../parts/method-option.ts';
+import { readMethod, warningsFor, warnOfSkippedNeeds } from '../parts/method-option.ts';
 import { choices, jobsOption, last, loadNamedPlugins, overridesOf, wholeNumber } from '../parts/options.ts';
 import { readPlots } from '../parts/plot-option.ts';
 import { readMargin } from '../parts/precision-options.ts';
@@ -136,13 +137,23 @@ export async function planComparison(
   if (design.changes !== undefined && metrics.length > 0 && metricInfo(metrics[0]).better === 'neither') {
     throw new UsageError(messages.noDirection(metrics[0]));
   }
+  const asked = {
+    metrics: [
+      ...metrics,
+      ...plots.flat(),
+      ...(until ? [until.metric] : []),
+      ...(spec ? metricsAskedBy({ ...spec, metrics: [] }) : []),
+    ],
+  };
+  const scenarios = variants.scenarios.map((each) => withWholeRuns(each, asked));
+  if (args.skip) warnOfSkippedNeeds(scenarios, asked);
   // A search for remedies uses the method of `run`.
   const expected = expect
     .map(({ metric }) => metric)
     .filter((metric) => budget === undefined || !isDecidedByEstimate(metric));
   const method = readMethod(
     args,
-    variants.scenarios,
+    scenarios,
     {
       '--runs': runs !== undefined,
       until: until !== undefined,
@@ -210,12 +221,12 @@ export async function planComparison(
   };
   return {
     ...flags,
-    scenarios: variants.scenarios,
+    scenarios,
     load(values) {
       const settings = overrides[0].map(([path, , origin], axis): Override => [path, values[axis], origin]);
       const loaded = loadVariants(read.source, [settings], options);
       if (loaded.problems.length > 0) throw invalidVariants(loaded);
-      return loaded.scenarios[0];
+      return withWholeRuns(loaded.scenarios[0], asked);
     },
     file: { source: read.source, options },
     overrides,
@@ -228,9 +239,7 @@ export async function planComparison(
     precision,
     tipping: spec?.tipping,
     remedies:
-      budget === undefined
-        ? undefined
-        : { subject: { source: read.source, options, scenario: variants.scenarios[0] }, budget },
+      budget === undefined ? undefined : { subject: { source: read.source, options, scenario: scenarios[0] }, budget },
   };
 }
 

@@ -5,6 +5,7 @@ import type { Shortcuts } from '../../../scenario/fast-forward-eligibility.ts';
 import { shortcutOf } from '../../../scenario/fast-forward-eligibility.ts';
 import type { Problem } from '../../../scenario/problems/problem.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { type Asked, wholeRunsWarning } from '../../../scenario/whole-runs.ts';
 import {
   chooseMethod,
   isDecidedByEstimate,
@@ -73,6 +74,12 @@ export function readMethod(
 /** The warning that a scenario takes hours is about sequential runs, so an estimate drops it. */
 export const warningsFor = (method: ChosenMethod | undefined, warnings: readonly Problem[]): readonly Problem[] =>
   method?.name === 'incidents' ? warnings.filter(({ code }) => code !== 'too-costly') : warnings;
+
+/** Says before the runs if they will skip time, and so lack something that was asked for. */
+export function warnOfSkippedNeeds(scenarios: readonly Scenario[], asked?: Asked): void {
+  const warning = wholeRunsWarning(scenarios, asked);
+  if (warning !== undefined) sayAside(`warning: ${warning}`);
+}
 
 /** Says before a long scenario runs which method it gets, and why. */
 export function announceMethod(label: string, scenarios: readonly Scenario[], { name, reason }: ChosenMethod): void {

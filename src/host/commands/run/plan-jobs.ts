@@ -14,7 +14,7 @@ import type { TraceRequest } from '../../files/trace-file.ts';
 import type { CHART_FORMATS } from '../../files/write-report.ts';
 import { usedPlugins } from '../../plugins/plugin-files.ts';
 import { UsageError } from '../../process/usage-error.ts';
-import { asksForIncidents, readMethod, warningsFor } from '../parts/method-option.ts';
+import { asksForIncidents, readMethod, warningsFor, warnOfSkippedNeeds } from '../parts/method-option.ts';
 import { type choices, loadNamedPlugins } from '../parts/options.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import type { ProgressBar } from '../parts/progress.ts';
@@ -99,6 +99,7 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
       '--shard': shard !== undefined || args.merging !== undefined,
       '--queue': request.queue !== undefined,
     });
+    if (args.skip) warnOfSkippedNeeds([scenario]);
     const inResult = shard === undefined ? learningWarnings(scenario).map(({ message }) => message) : [];
     reportWarnings(warningsFor(method, each.warnings).filter(({ message }) => !inResult.includes(message)));
     return [

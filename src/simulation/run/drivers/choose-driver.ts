@@ -14,7 +14,8 @@ import type { TimeDriver } from './time-driver.ts';
 type CreateDriver = (simulation: Simulation, limit: EventLimit, options: RunOptions) => TimeDriver;
 
 export function chooseDriver(scenario: Scenario, options: RunOptions): CreateDriver {
-  if (options.skip === false) return everyEvent;
+  const needsWholeRun = scenario.wholeRunsFor !== undefined && options.sample === undefined;
+  if (options.skip === false || needsWholeRun) return everyEvent;
   if (extrapolates(scenario, options)) return fastForwarding;
   return whyNeverIdle(scenario) === undefined ? idleSkipping : everyEvent;
 }
