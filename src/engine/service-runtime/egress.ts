@@ -121,5 +121,7 @@ export interface CallerSite {
   readonly node: NodeId;
   /** The position of the node among the caller's nodes. It spreads first attempts over the replicas. */
   readonly index: number;
+  /** Which of the libraries on a client's machine it is. Absent: 0. */
+  readonly instance?: number;
   readonly call: CallPolicy & Pick<CallSpec, 'target' | 'write' | 'endpoints' | 'dns' | 'proxy'>;
 }

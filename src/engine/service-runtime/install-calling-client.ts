@@ -70,7 +70,7 @@ export function installCallingClient(
     // The client draws the endpoint itself, since it reports by endpoint.
     const call = { ...spec, write: false, endpoints: undefined };
     const egresses = Array.from({ length: libraries }, (_, i) =>
-      connect({ name: `${name}@${zone}${i === 0 ? '' : `#${i + 1}`}`, service: name, node, index, call }),
+      connect({ name: `${name}@${zone}${i === 0 ? '' : `#${i + 1}`}`, service: name, node, index, instance: i, call }),
     );
     return { egresses, ...startCalls(site, egresses, clientLoadShare(context.seed, name, zones, zone), context) };
   });

@@ -96,12 +96,12 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     ignoresSharing: (spec) => spec.transport === 'datagram',
     keepsConnections: (spec) => spec.transport === 'stream' && cacheServiceOf(spec) === undefined,
     connect(target, site, context) {
-      const { name, service, node, call } = site;
+      const { name, service, node, instance, call } = site;
       const { cluster, kernel, trace, seed } = context;
       const pool = (): Pool => groupOf(poolKind, context.service(target.name));
       const caller = installCaller(
         { cluster, kernel, trace },
-        { name, service, node, policy: call, target, pool, seed },
+        { name, service, node, instance, policy: call, target, pool, seed },
       );
       const egress = new PoolEgress(caller, target, site, context);
       return cacheServiceOf(target) === undefined

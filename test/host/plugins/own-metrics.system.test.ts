@@ -163,9 +163,11 @@ describe('a result', () => {
       'duration: 1d\nservices: {db: {instances: 3, kind: replicated-store, consensus: mine}}',
       'db.starts',
     ],
-  ])('says why the metric is absent after %s', (_, text, metric) => {
+  ])('has an expected metric in spite of %s, or says why it is absent', (_, text, metric) => {
     const scenario = compiled(`${text}\nexpect: [policies.${metric} >= 0]`);
-    const [outcome] = evaluateAll(scenario.expect, summarize([runScenario(scenario, 1)]), 1);
+    const outcomeOf = (run: typeof scenario) => evaluateAll(scenario.expect, summarize([runScenario(run, 1)]), 1)[0];
+    expect(outcomeOf({ ...scenario, duration: 10_000_000 }).pass).toBe(true);
+    const outcome = outcomeOf({ ...scenario, wholeRunsFor: undefined });
     expect([outcome.pass, formatOutcome(outcome, {} as never)]).toEqual([false, 'needs --no-skip']);
   });
 

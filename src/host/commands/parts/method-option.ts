@@ -78,7 +78,7 @@ export const warningsFor = (method: ChosenMethod | undefined, warnings: readonly
 /** Says before the runs if they will skip time, and so lack something that was asked for. */
 export function warnOfSkippedNeeds(scenarios: readonly Scenario[], asked?: Asked): void {
   const warning = wholeRunsWarning(scenarios, asked);
-  if (warning !== undefined) sayAside(`warning: ${warning}`);
+  if (warning !== undefined) sayAside(`fivenines: warning: ${warning}`);
 }
 
 /** Says before a long scenario runs which method it gets, and why. */
