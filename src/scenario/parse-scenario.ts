@@ -30,6 +30,7 @@ import { SettingsFiles } from './products/settings-files.ts';
 import type { Scenario } from './scenario.ts';
 import { respellScenario, respellSetting } from './spelling/respell.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
+import { type Asked, withWholeRuns } from './whole-runs.ts';
 import { applyOverrides, TreeEditor } from './yaml/apply-overrides.ts';
 import { nodeAt, scalarsIn } from './yaml/paths.ts';
 import { readYaml } from './yaml/read-yaml.ts';
@@ -51,6 +52,8 @@ export interface ParseOptions {
   readonly force?: boolean;
   /** The scenario is one variant of a comparison, so the other values of `compare:` have already been checked. */
   readonly variant?: boolean;
+  /** What the command asks for, which may need whole runs. */
+  readonly asked?: Asked;
 }
 
 export type ParsedScenario =
@@ -227,7 +230,7 @@ export const parseScenario = (source: ScenarioSource, options: ParseOptions = {}
     const extracts = context.files.extracts();
     return {
       ok: true,
-      scenario,
+      scenario: withWholeRuns(scenario, options.asked),
       warnings,
       metrics,
       ...(statesRuns && { statesRuns }),

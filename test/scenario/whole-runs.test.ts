@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { wholeRunsWarning, withWholeRuns } from '../../src/scenario/whole-runs.ts';
 import { runText, scenarioOf } from '../simulation/run-text.ts';
 
@@ -23,6 +24,11 @@ it('a command can ask for such a metric', () => {
   expect(withWholeRuns(scenario, { metrics: ['availability.time'] })).toBe(scenario);
   expect(withWholeRuns(scenario, { metrics: [METRIC] }).wholeRunsFor).toBe(METRIC);
   expect(wholeRunsWarning([scenario], { metrics: [METRIC] })).toBeUndefined();
+});
+
+it('the variants that a command loads later get whole runs too', () => {
+  const parsed = parseScenario({ name: 'test', text: fileOf('1min'), sha256: '' }, { asked: { metrics: [METRIC] } });
+  expect(parsed.ok && parsed.scenario.wholeRunsFor).toBe(METRIC);
 });
 
 it('a run that is too long gets a warning instead', () => {

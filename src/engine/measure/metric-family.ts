@@ -131,10 +131,10 @@ export interface DeclaredChart {
 }
 
 /** The declaration of a metric that an algorithm or a plug-in's kind of service has declared by what it `measures`. */
-export const declarationOf = ({ title, measures, unit, better = 'neither', series }: PolicyMetric): DeclaredMetric => ({
+export const declarationOf = ({ title, measures, unit, better, series }: PolicyMetric): DeclaredMetric => ({
   title,
   unit,
-  better,
+  better: better ?? 'neither',
   measures,
   ...(measures === 'quantiles' && { over: measures }),
   ...(series && { series }),

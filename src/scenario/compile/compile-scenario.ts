@@ -35,7 +35,6 @@ import type { Scenario } from '../scenario.ts';
 import { formatOf } from '../service-formats.ts';
 import { userRegions } from '../user-regions.ts';
 import type { Vocabulary } from '../vocabulary.ts';
-import { withWholeRuns } from '../whole-runs.ts';
 import { nodeAt } from '../yaml/paths.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkLoad } from './check-load.ts';
@@ -442,5 +441,5 @@ export const compileScenario = (
   const compared = compare(scenario);
   // A setting without effect in the base scenario may matter in a variant.
   if (compared === undefined) warnOfIneffectiveSettings(scenario, tree, reporter);
-  return { scenario: withWholeRuns(compared === undefined ? scenario : { ...scenario, compare: compared }), metrics };
+  return { scenario: compared === undefined ? scenario : { ...scenario, compare: compared }, metrics };
 };

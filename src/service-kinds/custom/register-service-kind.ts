@@ -84,7 +84,7 @@ function declarationsOf(metrics: NonNullable<KindDeclaration['metrics']>): Metri
   const entries = Object.entries(metrics as Readonly<Record<string, PolicyMetric>>);
   return Object.fromEntries(
     entries.map(([name, metric]) => {
-      const declared: DeclaredMetric = metric?.measures ? declarationOf(metric) : metric;
+      const declared = metric?.measures ? declarationOf(metric) : (metric as DeclaredMetric);
       // Only counters are extrapolated.
       const isNoCounter = declared?.over === 'quantiles' || declared?.over === 'max' || declared?.measures === 'mean';
       return [name, isNoCounter ? { ...declared, needsWholeRun: true } : declared];

@@ -224,11 +224,11 @@ export async function planComparison(
     scenarios,
     load(values) {
       const settings = overrides[0].map(([path, , origin], axis): Override => [path, values[axis], origin]);
-      const loaded = loadVariants(read.source, [settings], options);
+      const loaded = loadVariants(read.source, [settings], { ...options, asked });
       if (loaded.problems.length > 0) throw invalidVariants(loaded);
-      return withWholeRuns(loaded.scenarios[0], asked);
+      return loaded.scenarios[0];
     },
-    file: { source: read.source, options },
+    file: { source: read.source, options: { ...options, asked } },
     overrides,
     handIns: handInsOfPlan,
     context,
@@ -239,7 +239,9 @@ export async function planComparison(
     precision,
     tipping: spec?.tipping,
     remedies:
-      budget === undefined ? undefined : { subject: { source: read.source, options, scenario: scenarios[0] }, budget },
+      budget === undefined
+        ? undefined
+        : { subject: { source: read.source, options: { ...options, asked }, scenario: scenarios[0] }, budget },
   };
 }
 
@@ -250,7 +252,7 @@ export const subjectOfVariant = (
   overrides: readonly Override[],
 ): RemedySubject => ({
   source,
-  options: { overrides: [...(options.overrides ?? []), ...overrides], force: true },
+  options: { overrides: [...(options.overrides ?? []), ...overrides], force: true, asked: options.asked },
   scenario,
 });
 

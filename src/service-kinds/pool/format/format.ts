@@ -17,7 +17,7 @@ import { poolKind } from '../kind.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isPool } from '../pool.ts';
 import { readinessDrafts } from '../readiness/format.ts';
-import { isSeries } from '../releases/release.ts';
+import { isGuided, isSeries } from '../releases/release.ts';
 import { checkDefaultKeys } from './check-default-keys.ts';
 import { checkPoolLoad, holdingTime, poolCapacity, poolCpuDemand } from './check-pool-load.ts';
 import { compilePool } from './compile-pool.ts';
@@ -98,7 +98,7 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   cost: poolCost,
   metricNames: poolMetricNames,
   serverPolicies: ({ queue, admission, releases }) => [
-    ...releases.flatMap(({ analysis }) => rulesOf(analysis?.alerts)),
+    ...releases.flatMap((release) => (isGuided(release) ? rulesOf(release.analysis?.alerts) : [])),
     disciplineNamed(queue.discipline),
     admission && admissionNamed(admission.name),
   ],
