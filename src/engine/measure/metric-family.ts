@@ -39,6 +39,8 @@ export interface DeclaredMetric<Run = never, Summarized = never> extends MetricM
   readonly series?: boolean;
   /** The kind itself accounts for skipped and fast-forwarded time. Otherwise a `MetricMeter` leaves it out of a run that has such time. */
   readonly coversSkippedTime?: boolean;
+  /** A run that skips or extrapolates time leaves it out. See `scenario/whole-runs.ts`. */
+  readonly needsWholeRun?: boolean;
   /** It follows single keys or sessions, so the statistical fast-forward may omit it. */
   readonly perKey?: boolean;
   /** `compare` ranks by it unless metrics are named. Quantiles name the one to rank by. */
@@ -129,10 +131,10 @@ export interface DeclaredChart {
 }
 
 /** The declaration of a metric that an algorithm or a plug-in's kind of service has declared by what it `measures`. */
-export const declarationOf = ({ title, measures, unit, better = 'neither', series }: PolicyMetric): DeclaredMetric => ({
+export const declarationOf = ({ title, measures, unit, better, series }: PolicyMetric): DeclaredMetric => ({
   title,
   unit,
-  better,
+  better: better ?? 'neither',
   measures,
   ...(measures === 'quantiles' && { over: measures }),
   ...(series && { series }),
