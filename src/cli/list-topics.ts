@@ -34,6 +34,7 @@ import { findMetric } from '../engine/measure/metric-families.ts';
 import { namesOf } from '../engine/measure/metric-family.ts';
 import { metricInfo } from '../engine/measure/metric-info.ts';
 import type { MetricMeaning } from '../engine/measure/metric-meaning.ts';
+import { USUAL_PERCENTILES } from '../engine/measure/percentiles.ts';
 import { policyFamily } from '../engine/measure/policy-metrics.ts';
 import { trafficFamily } from '../engine/measure/traffic-metrics.ts';
 import { platforms } from '../engine/service-runtime/control-plane/platforms.ts';
@@ -291,7 +292,7 @@ function describe(kinds: readonly (Omit<ListEntry, 'parameters'> & { parameters?
   return kinds.map((kind) => ({ ...kind, parameters: kind.parameters && parametersOf(kind.parameters) }));
 }
 
-const QUANTILES = ['mean', 'p50', 'p90', 'p99', 'p999', 'max'];
+const QUANTILES = ['mean', ...USUAL_PERCENTILES, 'max'];
 const TIMES = /^(failover|latency|alerts\.(<alert>\.)?timeTo(Detect|Reset)|repair\.timeToRepair)\./;
 
 const WAYS: Readonly<Record<MetricMeaning['better'], string>> = {
@@ -333,7 +334,7 @@ export function metricEntries(): ListEntry[] {
     const alias = Object.entries(DETECTION_ALIASES).find(([, old]) => name.includes(old));
     const about = [
       defineMetric(name),
-      name.endsWith('<quantile>') ? `<quantile> is one of ${QUANTILES.join(', ')}` : undefined,
+      name.endsWith('<quantile>') ? '<quantile> is mean, max or any percentile, such as p95 or p99.9' : undefined,
     ];
     const more = alias === undefined ? about : [`an alias of ${alias[0]}`];
     return { name, summary: [`${unit}, ${WAYS[better]}`, ...more].filter(Boolean).join('; '), unit, better };

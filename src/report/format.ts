@@ -2,6 +2,7 @@
 
 import { log10 } from '../core/maths/log10.ts';
 import { formatBytes, formatShare } from '../core/units/format-quantity.ts';
+import { type Percentile, USUAL_PERCENTILES, valuesNeededFor } from '../engine/measure/percentiles.ts';
 import type { AvailabilityEstimate, Quantiles, WithheldInterval } from '../engine/measure/result.ts';
 import type { TimeStatistic } from '../engine/measure/statistics-result.ts';
 import type { MetricInfo } from '../simulation/compare/comparison.ts';
@@ -165,20 +166,17 @@ export const timeText = (times: Quantiles, figure: TimeStatistic): string =>
 export const atLeast = (isLowerBound: boolean | undefined, value: string): string =>
   isLowerBound ? `≥ ${value}` : value;
 
-/** Values that it takes. */
-const SAMPLE_MIN = { p50: 1, p90: 10, p99: 100, p999: 1000 } as const;
-
 /**
- * Formats the median, p90, p99, p99.9 and maximum. A quantile with less than one sampled value beyond it would only
+ * Formats the usual percentiles and the maximum. A quantile with less than one sampled value beyond it would only
  * repeat the maximum, so it is shown as a dash. If other values are extrapolated from the simulated ones, the simulated
  * maximum is a lower bound.
  */
 export function quantileTexts(quantiles: Quantiles): string[] {
   const { count, simulated = count } = quantiles;
-  const names = Object.keys(SAMPLE_MIN) as (keyof typeof SAMPLE_MIN)[];
+  const isRepeated = (name: Percentile): boolean => simulated < (name === 'p50' ? 1 : valuesNeededFor(name));
   const greatest = timeText(quantiles, 'max');
   return [
-    ...names.map((name) => (simulated < SAMPLE_MIN[name] ? '—' : timeText(quantiles, name))),
+    ...USUAL_PERCENTILES.map((name) => (isRepeated(name) ? '—' : timeText(quantiles, name))),
     atLeast(simulated < count && quantiles.censored === undefined, greatest),
   ];
 }

@@ -1,5 +1,6 @@
 /** The tables and notes of a report's section, as values. `text/typeset.ts` renders them for a terminal, and `html/html.ts` for the page. */
 
+import { percentileLabel, USUAL_PERCENTILES } from '../engine/measure/percentiles.ts';
 import type { MeanOverRuns, Quantiles, Result } from '../engine/measure/result.ts';
 import type { ChartMaker } from './chart.ts';
 import { formatRate, formatWhole, quantileTexts, timeText } from './format.ts';
@@ -134,7 +135,7 @@ export const quantileTable = (
       [null, title, ([name]) => name],
       [null, counted?.[0] ?? null, ([, { count }]) => counted?.[1](count) ?? ''],
       [null, 'mean', ([, times]) => (times.count > 1 ? timeText(times, 'mean') : '')],
-      ...['p50', 'p90', 'p99', 'p99.9', 'longest'].map(
+      ...[...USUAL_PERCENTILES.map(percentileLabel), 'longest'].map(
         (quantile, i): TableColumn<NamedTimes> => [
           null,
           quantile,

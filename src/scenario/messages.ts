@@ -1,6 +1,7 @@
 /** The errors and warnings about scenario files that concern no single kind of service. A kind has its own in `service-kinds/<kind>/`. */
 
 import type { FaultKind } from '../engine/faults/fault-kind.ts';
+import { PERCENTILE_FORM } from '../engine/measure/percentiles.ts';
 import { trafficHint } from '../engine/measure/traffic-metrics.ts';
 import { anyOf, count, list, oneOf, quote, say } from './problems/phrases.ts';
 import type { Problem } from './problems/problem.ts';
@@ -546,10 +547,8 @@ export const messages = {
     say('bad-expectation', `${quote(metric)} can mean several metrics`, oneOf(choices)),
   expectationInWords: (text: string, meant: string) =>
     say('bad-expectation', `${quote(text.trim())} names no metric`, { suggestion: meant }),
-  unknownPercentile: (percentile: string) =>
-    say('bad-expectation', `the percentile ${percentile} is not measured`, {
-      expected: 'one of p50, p90, p99, p999; or an objective at the top level, such as objective: 95% within 200ms',
-    }),
+  invalidPercentile: (written: string) =>
+    say('bad-expectation', `${written} is no percentile`, { expected: PERCENTILE_FORM }),
   timeWithoutProbe: (metric: string) =>
     say('questionable', `${metric} is measured by probes, and there is none, so this expectation will fail`, {
       expected: 'availability.requests, or a client with kind: probe',

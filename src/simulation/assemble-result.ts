@@ -13,7 +13,7 @@ import { assumptionsOf } from './assumptions.ts';
 import { searchOfRuns } from './causes/cause-search.ts';
 import { harmRowOf } from './causes/other-harms.ts';
 import { coreShortagesOf } from './core-shortages.ts';
-import { evaluateAll, evaluateMetric, measureOfMetric } from './expectation.ts';
+import { evaluateAll, evaluateMetric, measureOfMetric, metricsNamedBy } from './expectation.ts';
 import { expectationWarnings, staleSampleWarnings } from './expectation-warnings.ts';
 import { probeCoverage } from './probe-coverage.ts';
 import { blindSafeguardsOf, runWarnings } from './run-warnings.ts';
@@ -38,7 +38,11 @@ export interface FinishedRun {
 
 export function summarizeRuns(scenario: Scenario, finished: readonly FinishedRun[]): Summary {
   const runs = finished.map(({ result }) => result);
-  return summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
+  return summarize(
+    runs,
+    intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean),
+    metricsNamedBy(scenario.expect),
+  );
 }
 
 export type ResultContext = Pick<Result, 'version' | 'engine' | 'interrupted'> &

@@ -2,7 +2,8 @@
 
 import { formatCount } from '../core/units/format-quantity.ts';
 import { metricInfo } from '../engine/measure/metric-info.ts';
-import { DEFINITE_FAILURES, FAILED_REQUESTS } from '../engine/measure/metrics.ts';
+import { DEFINITE_FAILURES, FAILED_REQUESTS, metricsOf } from '../engine/measure/metrics.ts';
+import { splitPercentile, valuesNeededFor } from '../engine/measure/percentiles.ts';
 import type { ExpectationOutcome, Summary } from '../engine/measure/result.ts';
 import type { Expectation } from '../scenario/scenario.ts';
 
@@ -47,14 +48,34 @@ export function staleSampleWarnings(
   });
 }
 
+/** The simulated values of a time. Undefined if the summary has no count of them. */
+function sampleSizeOf(time: string, summary: Summary): number | undefined {
+  for (const [client, operations] of Object.entries(summary.latency)) {
+    for (const [operation, { count, simulated = count }] of Object.entries(operations))
+      if (time === `latency.${client}.${operation}`) return simulated;
+  }
+  return metricsOf(summary).get(`${time}.count`);
+}
+
+/** For an unusual percentile that no simulated value lies beyond. The tables show that for the usual ones, with a dash. */
+function smallSampleWarning({ expression, metric }: Expectation, summary: Summary): string | undefined {
+  const split = splitPercentile(metric);
+  if (split === undefined || summary.otherPercentiles?.[metric] === undefined) return undefined;
+  const size = sampleSizeOf(split.of, summary);
+  const needed = valuesNeededFor(split.percentile);
+  if (!size || size >= needed) return undefined;
+  const skips = summary.skippedSeconds > 0 || summary.fastForward !== undefined || summary.estimate !== undefined;
+  return `the expectation ${expression} rests on ${formatCount(size)} simulated values, but its percentile needs at least ${formatCount(needed)}. Use ${skips ? '--no-skip, or ' : ''}more runs`;
+}
+
 /** Sentences without a full stop. `runs`: those of which the summary has the totals. */
 export function expectationWarnings(
   expectations: readonly Expectation[],
   outcomes: readonly ExpectationOutcome[],
-  { availability }: Summary,
+  summary: Summary,
   runs: number,
 ): string[] {
-  const unknown = (availability.requests?.unknown ?? 0) / runs;
+  const unknown = (summary.availability.requests?.unknown ?? 0) / runs;
   return expectations.flatMap((expectation, i) => {
     const { expression, metric } = expectation;
     const isByTotal = outcomes[i].pass && outcomes[i].totalOfRuns !== undefined;
@@ -65,6 +86,7 @@ export function expectationWarnings(
       metric === DEFINITE_FAILURES && unknown > 0
         ? `the expectation ${expression} leaves out ${leftOutTimeouts(unknown)}. To count all failed requests, use ${FAILED_REQUESTS}`
         : [],
+      smallSampleWarning(expectation, summary) ?? [],
     ].flat();
   });
 }

@@ -21,6 +21,10 @@ const HOLDS: Readonly<Record<Expectation['operator'], (value: number, wanted: nu
   '>': (value, wanted) => value > wanted,
 };
 
+/** The names that `summarize` needs for the expectations. */
+export const metricsNamedBy = (expectations: readonly Expectation[]): string[] =>
+  expectations.map(({ metric }) => metric);
+
 /** An expectation about what was never measured is missed: its value is null. `isCensored`: the value is a lower bound. */
 export const evaluateExpectation = (
   expectation: Expectation,

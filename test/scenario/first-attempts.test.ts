@@ -67,7 +67,7 @@ it.each([
   [{ expect: '[uptime >= 99%]' }, [/availability.requests >= 99%/]],
   [{ expect: '[no stale reads]' }, [/stores.db.staleReads == 0/]],
   [{ expect: '[linearizable]' }, [/linearizability: true/]],
-  [{ expect: '[latency.users.read.p95 < 1s]' }, [/p95 is not measured/]],
+  [{ expect: '[latency.users.read.p975 < 1s]' }, [/p975 is no percentile/]],
 ])('%o gets all its corrections at once', (parts, messages) => {
   expect(said(parse(parts).problems)).toEqual(messages.map((message) => expect.stringMatching(message)));
 });

@@ -1,5 +1,8 @@
 /** What must hold in every result: its numbers are numbers, and metrics of the same events agree with each other. */
 import { metricInfo } from '../../../src/engine/measure/metric-info.ts';
+import { metricsOf } from '../../../src/engine/measure/metrics.ts';
+import { replacePercentile } from '../../../src/engine/measure/percentiles.ts';
+import { summarize } from '../../../src/engine/measure/summarize.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { type Outcome, unansweredOfUsers } from '../simulate.ts';
@@ -94,13 +97,21 @@ export function consistent(outcome: Outcome): Finding[] {
       unavailability * run.virtualSeconds,
     ),
     ...compare('unanswered requests in the trace <= errors', unansweredOfUsers(outcome).length, '<=', sum('errors')),
-    ...[...metrics.keys()]
-      .filter((name) => name.endsWith('.p50'))
-      .flatMap((name) => {
-        const values = ['p50', 'p90', 'p99', 'p999', 'max'].map((quantile) => sum(name.replace(/p50$/, quantile)));
-        return values
-          .slice(1)
-          .flatMap((value, i) => compare(`the order of the quantiles of ${name}`, values[i], '<=', value));
-      }),
+    ...quantilesInOrder(outcome),
   ];
+}
+
+const RISING = ['p5', 'p50', 'p90', 'p97_5', 'p99', 'p999', 'p9999', 'max'];
+
+/** Every time has any percentile. One that is missing is NaN here, and in no order. */
+function quantilesInOrder({ run, metrics }: Outcome): Finding[] {
+  const times = [...metrics.keys()].filter((name) => name.endsWith('.p50'));
+  const namesOf = (median: string): string[] => RISING.map((quantile) => replacePercentile(median, quantile));
+  const all = metricsOf(summarize([run], undefined, times.flatMap(namesOf)));
+  return times.flatMap((name) => {
+    const values = namesOf(name).map((each) => all.get(each) ?? Number.NaN);
+    return values
+      .slice(1)
+      .flatMap((value, i) => compare(`the order of the quantiles of ${name}`, values[i], '<=', value));
+  });
 }

@@ -15,7 +15,7 @@ import { explainFailure } from '../../host/commands/parts/exit.ts';
 import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
 import { choices, last, oneWord, PAGE_OPTION } from '../../host/commands/parts/options.ts';
 import { holdFolders } from '../../host/commands/parts/output-folders.ts';
-import { PLOT_OPTION, readPlots } from '../../host/commands/parts/plot-option.ts';
+import { PLOT_OPTION, readStoredPlots } from '../../host/commands/parts/plot-option.ts';
 import { CHART_FORMATS, type ChartFormat, drawResult } from '../../host/files/write-report.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
@@ -88,7 +88,7 @@ function drawer(
 ): (out: string) => Promise<boolean> {
   if ('comparison' in stored) {
     const { comparison } = stored;
-    const plots = readPlots(
+    const plots = readStoredPlots(
       plot,
       comparison.metrics.map(({ name }) => name),
     );

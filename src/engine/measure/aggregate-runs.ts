@@ -4,6 +4,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { confidenceInterval } from '../../core/statistics/confidence-interval.ts';
 import { createHistogram, type Histogram, type HistogramData } from '../../core/statistics/histogram.ts';
 import { censoredStatistics } from './censoring.ts';
+import { byUsualPercentile, rankOf } from './percentiles.ts';
 import type { MeanOverRuns, Quantiles } from './result.ts';
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -31,14 +32,11 @@ export function meanOverRuns(
 /** All values are 0 if the histogram is empty. */
 export const quantilesOf = (histogram: Histogram): Quantiles =>
   histogram.count === 0
-    ? { count: 0, mean: 0, p50: 0, p90: 0, p99: 0, p999: 0, max: 0 }
+    ? { count: 0, mean: 0, ...byUsualPercentile(() => 0), max: 0 }
     : {
         count: histogram.count,
         mean: histogram.mean,
-        p50: histogram.quantile(0.5),
-        p90: histogram.quantile(0.9),
-        p99: histogram.quantile(0.99),
-        p999: histogram.quantile(0.999),
+        ...byUsualPercentile((name) => histogram.quantile(rankOf(name))),
         max: histogram.max,
         ...(histogram.censored && { censored: censoredStatistics(histogram) }),
       };

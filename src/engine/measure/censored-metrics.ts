@@ -9,7 +9,7 @@ const ofTimes = (name: string, times: Quantiles | undefined): string[] => within
 
 /** Returns the summary with `censored`, if it has such metrics. */
 export function withCensored(summary: Summary, runs: readonly RunResult[]): Summary {
-  const { failover, failoverByStore = {}, alerts, repair, changes = {} } = summary;
+  const { failover, failoverByStore = {}, alerts, repair, changes = {}, otherPercentiles = {} } = summary;
   const alertsByPrefix = [
     ['alerts', alerts?.pages] as const,
     ...Object.entries(alerts?.byName ?? {}).map(([name, alert]) => [`alerts.${name}`, alert] as const),
@@ -32,6 +32,7 @@ export function withCensored(summary: Summary, runs: readonly RunResult[]): Summ
     ...Object.entries(changes).flatMap(([name, { outcomes }]) =>
       'not over' in outcomes ? `changes.${name}.time` : [],
     ),
+    ...Object.keys(otherPercentiles).filter((name) => otherPercentiles[name].censored),
   ]);
   return names.size === 0 ? summary : { ...summary, censored: [...names] };
 }

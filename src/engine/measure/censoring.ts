@@ -3,28 +3,24 @@
  * on it is only a lower bound. `censored-metrics.ts` names those of a summary.
  */
 import type { Histogram } from '../../core/statistics/histogram.ts';
+import { rankOf, USUAL_PERCENTILES } from './percentiles.ts';
 import type { TimeStatistic } from './statistics-result.ts';
-
-export const QUANTILES = [
-  ['p50', 0.5],
-  ['p90', 0.9],
-  ['p99', 0.99],
-  ['p999', 0.999],
-] as const;
 
 /** The relative width of a histogram's bucket. */
 const RESOLUTION = 1 / 64;
 
-/** A quantile is left out if it would stay the same, however long the censored durations went on. */
-export function censoredStatistics(histogram: Histogram): TimeStatistic[] {
+/** False if the quantile at `p` would stay the same, however long the censored durations went on. */
+export function mayRise(histogram: Histogram, p: number): boolean {
   const { censored, count } = histogram;
-  if (censored === undefined) return [];
-  const mayRise = (p: number): boolean => {
-    const value = histogram.quantile(p);
-    const shifted = p + censored.count / count;
-    return value >= censored.least && (shifted > 1 || histogram.quantile(shifted) > (1 + RESOLUTION) * value);
-  };
-  return ['mean', ...QUANTILES.flatMap(([name, p]) => (mayRise(p) ? name : [])), 'max'];
+  if (censored === undefined) return false;
+  const value = histogram.quantile(p);
+  const shifted = p + censored.count / count;
+  return value >= censored.least && (shifted > 1 || histogram.quantile(shifted) > (1 + RESOLUTION) * value);
+}
+
+export function censoredStatistics(histogram: Histogram): TimeStatistic[] {
+  if (histogram.censored === undefined) return [];
+  return ['mean', ...USUAL_PERCENTILES.filter((name) => mayRise(histogram, rankOf(name))), 'max'];
 }
 
 /** Relative to the completed items. */

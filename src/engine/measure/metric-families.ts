@@ -9,7 +9,8 @@ import { configFamily } from './config-changes/config-metrics.ts';
 import { detectionFamily } from './detection/detection-metrics.ts';
 import { endpointFamily } from './endpoint-metrics.ts';
 import { type DeclaredMetric, type MetricFamily, sectionOf, WITHOUT_TOTALS } from './metric-family.ts';
-import { QUANTILE_METRICS } from './metric-meaning.ts';
+import { isQuantileName, type QuantileName } from './metric-meaning.ts';
+import { isPercentile, percentileLabel } from './percentiles.ts';
 import { adoptPolicyMetrics, policyFamily } from './policy-metrics.ts';
 import { storeFamily } from './replication/store-metrics.ts';
 import type { RunResult, Summary } from './result.ts';
@@ -25,7 +26,9 @@ const RESERVED =
   `alerts answeredAtEnd availability causes censored changes cost downtime errors errorsByService events extrapolatedSeconds failover
   failoverByStore failovers fastForward finalState fingerprint harmOverTime histories incidents latency latencyOverTime latencySimulated load lostRequests
   blindSafeguards loadBalance neverAnswered overview objective pluginWarnings rareEvents repair seed services skippedSeconds system timeline timeouts unanswered unchecked untouchedFaults violations
-  latencyTotals limitCounts meanLatencyIntervals peakLoad percentiles virtualSeconds windowedUserUptime`.split(/\s+/);
+  latencyTotals limitCounts meanLatencyIntervals otherPercentiles peakLoad percentiles virtualSeconds windowedUserUptime`.split(
+    /\s+/,
+  );
 
 const CHOICES = {
   unit: ['seconds', 'share', 'bytes', 'count', 'per second', 'money', 'number'],
@@ -109,24 +112,37 @@ export interface FoundMetric {
   readonly service: string;
   readonly metric: DeclaredMetric;
   /** Present if the metric has quantiles. */
-  readonly quantile?: keyof typeof QUANTILE_METRICS;
+  readonly quantile?: QuantileName;
 }
 
 /** The declaration behind a whole name; undefined if no family has it. Names of services, classes and users may contain dots. */
 export function findMetric(name: string): FoundMetric | undefined {
   const [section, ...parts] = name.split('.');
   const family = families.get(section);
-  const last = parts.at(-1) as keyof typeof QUANTILE_METRICS;
+  const last = parts.at(-1) as QuantileName;
   for (let i = 1; family !== undefined && i < parts.length; i++) {
     if (!Object.hasOwn(family.metrics, parts[i])) continue;
     const metric = family.metrics[parts[i]];
     const quantile = metric.over === 'quantiles' ? last : undefined;
     const keyParts = parts.length - 1 - i - (quantile === undefined ? 0 : 1);
     const fits = metric.by === undefined ? keyParts === 0 : keyParts > 0;
-    if (fits && (quantile === undefined || Object.hasOwn(QUANTILE_METRICS, quantile)))
+    if (fits && (quantile === undefined || isQuantileName(quantile)))
       return { family, service: parts.slice(0, i).join('.'), metric, quantile };
   }
-  return undefined;
+  return family && findBesideP99(family, parts);
+}
+
+/** Another percentile of the histograms of which the family declares the metric `p99`, such as `regions.eu.p95`. */
+function findBesideP99(family: MetricFamily, parts: readonly string[]): FoundMetric | undefined {
+  const name = parts.at(-1);
+  const { p99 } = family.metrics;
+  if (p99?.statistic === undefined || parts.length < 2 || !isPercentile(name)) return undefined;
+  const title = p99.title?.replace('p99', percentileLabel(name));
+  return {
+    family,
+    service: parts.slice(0, -1).join('.'),
+    metric: { ...p99, title, statistic: { ...p99.statistic, name } },
+  };
 }
 
 /** Whether the summary lacks the metric because time was skipped. */

@@ -6,7 +6,8 @@
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import { numbersOf } from './aggregate-runs.ts';
 import { type MetricMeaning, QUANTILE_METRICS, QUANTILE_NAMES } from './metric-meaning.ts';
-import type { MeanOverRuns, Quantiles, RunResult, Summary, TimeStatistic } from './result.ts';
+import type { Percentile } from './percentiles.ts';
+import type { MeanOverRuns, Quantiles, RunResult, Summary } from './result.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -21,13 +22,13 @@ export interface DeclaredMetric<Run = never, Summarized = never> extends MetricM
   readonly title?: string;
   /**
    * How the runs are aggregated. The default, `mean`, has a 95 % interval and covers the runs that have the metric. With `quantiles`, a
-   * run measures a histogram, all runs are pooled, and the metrics are `<name>.p50` and so on.
+   * run measures a histogram, all runs are pooled, and the metrics are `<name>.mean`, `<name>.p50` and any other percentile.
    */
   readonly over?: 'mean' | 'sum' | 'max' | 'quantiles';
   /** For a share or a mean: the number of cases that it is of in a run. Absent: the runs count alike. */
   weight?(run: Run): number;
-  /** It is one statistic of the histogram that each run has in the field `of`. */
-  readonly statistic?: { readonly of: string; readonly name: TimeStatistic };
+  /** It is one statistic of the histogram that each run has in the field `of`. A metric `p99` of this form brings all other percentiles. */
+  readonly statistic?: { readonly of: string; readonly name: 'mean' | Percentile | 'max' };
   /** The largest possible value, at which the interval of a mean ends. Default: none. */
   readonly most?: number;
   /** What a table shows in place of its lower bound, for a duration that may never end. */

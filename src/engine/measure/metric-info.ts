@@ -7,6 +7,7 @@ import { CHANGE_METRICS } from './changes/change-metrics.ts';
 import { findMetric } from './metric-families.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from './metric-meaning.ts';
 import { OBJECTIVE_METRICS } from './objective/objective.ts';
+import { replacePercentile } from './percentiles.ts';
 import { REPAIR_METRICS } from './repair/repair-metrics.ts';
 
 const NUMBER = means('number', 'neither');
@@ -64,7 +65,7 @@ const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>):
 export function metricInfo(name: string): MetricMeaning {
   const declared = findMetric(name);
   if (declared?.quantile === 'count') return QUANTILE_METRICS.count;
-  const metric = declared?.metric ?? figureOf(name, FEATURES.get(name.split('.')[0]) ?? {});
+  const metric = declared?.metric ?? figureOf(replacePercentile(name, 'p99'), FEATURES.get(name.split('.')[0]) ?? {});
   if (metric !== undefined)
     return { unit: metric.unit, better: metric.better, ...(metric.unbounded && { unbounded: true }) };
   return MEANINGS.find(([pattern]) => pattern.test(name))?.[1] ?? NUMBER;

@@ -1,15 +1,15 @@
 /** The names of metrics and axes in words. Reports print them, and a scenario can name a metric by them. */
 import { findMetric, metricFamilies } from './metric-families.ts';
+import { isPercentile, PERCENTILE_PATTERN, percentileInWords } from './percentiles.ts';
 
-const QUANTILES: Readonly<Record<string, string>> = {
-  mean: 'mean',
-  p50: 'median',
-  p90: '90th-percentile',
-  p99: '99th-percentile',
-  p999: '99.9th-percentile',
-  max: 'maximum',
-};
-const QUANTILE = `(${Object.keys(QUANTILES).join('|')})`;
+const QUANTILE = `(mean|max|${PERCENTILE_PATTERN})`;
+
+/** Undefined unless it is the mean, the maximum or a percentile. */
+function statisticInWords(name: string): string | undefined {
+  if (isPercentile(name)) return percentileInWords(name);
+  if (name === 'max') return 'maximum';
+  return name === 'mean' ? name : undefined;
+}
 
 const AVAILABILITIES: Readonly<Record<string, string>> = {
   time: 'availability by time',
@@ -105,7 +105,7 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
   [
     new RegExp(`^latency\\.(.+)\\.([^.]+)\\.${QUANTILE}$`),
     ([client, operation, q], of) =>
-      `${QUANTILES[q]} ${operation === 'call' ? '' : `${operation} `}latency${of(client)}`,
+      `${statisticInWords(q)} ${operation === 'call' ? '' : `${operation} `}latency${of(client)}`,
   ],
   [
     /^latency\.(.+)\.([^.]+)\.(count|unanswered)$/,
@@ -114,7 +114,7 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
   [/^failover\.(?:(.+)\.)?count$/, ([store]) => `failovers${store ? ` of ${store}` : ''}`],
   [
     new RegExp(`^failover\\.(?:(.+)\\.)?${QUANTILE}$`),
-    ([store, q]) => `${QUANTILES[q]} failover time${store ? ` of ${store}` : ''}`,
+    ([store, q]) => `${statisticInWords(q)} failover time${store ? ` of ${store}` : ''}`,
   ],
   [
     /^load\.(.+)\.(mean|stddev|cv|peakToMean|jain|gini|imbalance|worstImbalance|peakWaiting)$/,
@@ -123,15 +123,15 @@ const TITLES: readonly (readonly [RegExp, (parts: string[], of: Owner) => string
   [/^services\.(.+)\.(\w+)$/, ([service, what], of) => inWords(what) + of(service)],
   [
     new RegExp(`^regions\\.(.+)\\.(availability|requests|${QUANTILE})$`),
-    ([region, what, q]) => `${q ? `${QUANTILES[q]} latency` : what} in ${region}`,
+    ([region, what, q]) => `${q ? `${statisticInWords(q)} latency` : what} in ${region}`,
   ],
   [
     new RegExp(`^alerts\\.(?:(.+)\\.)?(${Object.keys(ALERT_MEASURES).join('|')})(?:\\.${QUANTILE})?$`),
-    ([alert, what, q]) => `${q ? `${QUANTILES[q]} ` : ''}${ALERT_MEASURES[what]}${alert ? ` (${alert})` : ''}`,
+    ([alert, what, q]) => `${q ? `${statisticInWords(q)} ` : ''}${ALERT_MEASURES[what]}${alert ? ` (${alert})` : ''}`,
   ],
   [/^changes\.(.+)\.time$/, ([change]) => `duration of the change (${change})`],
   [/^changes\.(.+)\.machineHours$/, ([change], of) => `machine hours for the change${of(change)}`],
-  [new RegExp(`^repair\\.timeToRepair\\.${QUANTILE}$`), ([q]) => `${QUANTILES[q]} time to repair`],
+  [new RegExp(`^repair\\.timeToRepair\\.${QUANTILE}$`), ([q]) => `${statisticInWords(q)} time to repair`],
   [/^repair\.needless$/, () => 'needless repairs'],
   [/^objective\.attained$/, () => 'SLO attainment'],
   [/^answeredAtEnd$/, () => 'availability in the last tenth of the run'],
@@ -172,6 +172,6 @@ export function metricTitle(metric: string, all: readonly string[]): string {
 }
 
 function withQuantile(words: readonly string[]): string {
-  const last = words.at(-1) ?? '';
-  return (Object.hasOwn(QUANTILES, last) ? [QUANTILES[last], ...words.slice(0, -1)] : words).join(' ');
+  const statistic = statisticInWords(words.at(-1) ?? '');
+  return (statistic ? [statistic, ...words.slice(0, -1)] : words).join(' ');
 }

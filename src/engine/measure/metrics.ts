@@ -72,6 +72,8 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
     for (const [name, value] of valuesOf({ metrics: CHANGE_METRICS }, of))
       metrics.set(`changes.${change}.${name}`, value);
   }
+  for (const [name, { value }] of Object.entries(summary.otherPercentiles ?? {}))
+    if (value !== undefined) metrics.set(name, value);
   if (summary.cost !== undefined) addAll(metrics, 'cost', summary.cost);
   addDowntime(metrics, summary);
   for (const [name, value] of causeMetrics(summary)) metrics.set(name, value);

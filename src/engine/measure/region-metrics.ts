@@ -9,6 +9,7 @@ import type { Trace } from '../kernel/trace.ts';
 import { aggregateMetrics } from './combine/aggregate-metrics.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
 import { type MetricFamily, titled } from './metric-family.ts';
+import { byUsualPercentile, percentileLabel } from './percentiles.ts';
 
 export interface RunRegion {
   readonly requests: number;
@@ -24,10 +25,10 @@ const METRICS = {
     of: ({ answered, requests }: RunRegion): number | undefined => (requests > 0 ? answered / requests : undefined),
     weight: ({ requests }: RunRegion): number => requests,
   },
-  p50: { ...titled('latency, p50', 'seconds', 'lower'), statistic: { of: 'latency', name: 'p50' } },
-  p90: { ...titled('latency, p90', 'seconds', 'lower'), statistic: { of: 'latency', name: 'p90' } },
-  p99: { ...titled('latency, p99', 'seconds', 'lower'), statistic: { of: 'latency', name: 'p99' } },
-  p999: { ...titled('latency, p99.9', 'seconds', 'lower'), statistic: { of: 'latency', name: 'p999' } },
+  ...byUsualPercentile((name) => ({
+    ...titled(`latency, ${percentileLabel(name)}`, 'seconds', 'lower'),
+    statistic: { of: 'latency', name },
+  })),
   max: { ...titled('latency, worst', 'seconds', 'lower'), statistic: { of: 'latency', name: 'max' } },
 } as const;
 

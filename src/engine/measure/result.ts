@@ -37,7 +37,7 @@ import type { CycleMoments } from './rare-events/cycle-moments.ts';
 import type { RareEventsSummary } from './rare-events/rare-events-summary.ts';
 import type { RepairSummary, RunRepairs } from './repair/repair-result.ts';
 import type { StoreFigures, StoreSummary } from './replication/store-metrics.ts';
-import type { CombinedValue, Quantiles, Timeouts } from './statistics-result.ts';
+import type { CombinedValue, OtherPercentile, Quantiles, Timeouts } from './statistics-result.ts';
 import type { Timeline } from './timeline-result.ts';
 import type { RunTraffic } from './traffic-metrics.ts';
 
@@ -261,6 +261,8 @@ export interface Summary {
   readonly censored?: readonly string[];
   readonly failoverByStore?: Readonly<Record<string, Quantiles>>;
   readonly latency: Readonly<Record<string, Readonly<Record<string, Quantiles>>>>;
+  /** By metric name: the percentiles besides the usual ones that expectations name. Absent without any. */
+  readonly otherPercentiles?: Readonly<Record<string, OtherPercentile>>;
   /** By metric name, with timeouts counted. Absent with one run, in an estimate, and before version 0.8.0. */
   readonly percentiles?: Readonly<Record<string, CombinedValue>>;
   /** By `client.operation`, for the successful requests. Absent with one run, in an estimate, and before version 0.9.0. */

@@ -1,6 +1,7 @@
 /** Statistics that many sections of a result use. */
+import type { UsualPercentile } from './percentiles.ts';
 
-export interface Quantiles {
+export interface Quantiles extends Readonly<Record<UsualPercentile, number>> {
   readonly count: number;
   /** For latencies: how many requests had no response, and so are not included. Absent: none. */
   readonly unanswered?: number;
@@ -9,17 +10,28 @@ export interface Quantiles {
   /** How many values were simulated; the others are extrapolated from them. Absent: all. */
   readonly simulated?: number;
   readonly mean: number;
-  readonly p50: number;
-  readonly p90: number;
-  readonly p99: number;
-  readonly p999: number;
   readonly max: number;
   /** The statistics that are only lower bounds, because the end of a run cut durations off. Absent: none. */
   readonly censored?: readonly TimeStatistic[];
 }
 
-export type Percentile = 'p50' | 'p90' | 'p99' | 'p999';
-export type TimeStatistic = 'mean' | Percentile | 'max';
+export type TimeStatistic = 'mean' | UsualPercentile | 'max';
+
+export interface JudgedTime {
+  readonly value: number;
+  /** The value is only a lower bound. */
+  readonly isCensored: boolean;
+}
+
+/** A percentile that `Quantiles` lacks. */
+export interface OtherPercentile {
+  /** Absent if the summary has no p99 of that time either, as without a single answer. */
+  readonly value?: number;
+  /** `value` is only a lower bound, because the end of a run cut durations off. */
+  readonly censored?: true;
+  /** For a latency: what `expect` judges. Absent: no request timed out. */
+  readonly withTimeouts?: JudgedTime;
+}
 
 /** The requests of one operation that timed out, or were unanswered when the run was given up. */
 export interface Timeouts {

@@ -24,6 +24,9 @@ import { withCensored } from './censored-metrics.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { summaryOf } from './combine/aggregate-metrics.ts';
 import { meanLatencyIntervals } from './combine/mean-latency-intervals.ts';
+import { withOtherPercentiles } from './combine/other-percentiles.ts';
+import { timesOfRun } from './combine/run-parts.ts';
+import { type MergedTimes, poolTimes } from './combine/run-times.ts';
 import { summarizePercentiles } from './combine/summarize-percentiles.ts';
 import { failoverByStore, failoverTimes } from './failover.ts';
 import { summarizeFastForward } from './fast-forward/summarize-fast-forward.ts';
@@ -43,7 +46,12 @@ import { summarizeRepairs } from './repair/repair-metrics.ts';
 import type { LoadSummary, NodeLoad, Quantiles, RequestCounts, RunResult, Summary, WindowedUptime } from './result.ts';
 import { addTimeouts, latencyWithTimeouts } from './timed-out-latency.ts';
 
-export function summarize(runs: readonly RunResult[], context: IntervalContext = NO_SCENARIO): Summary {
+/** `named`: metrics by name. The summary also has those of them that are other percentiles than the usual ones. */
+export function summarize(
+  runs: readonly RunResult[],
+  context: IntervalContext = NO_SCENARIO,
+  named: readonly string[] = [],
+): Summary {
   const alerts = summarizeAlerts(runs);
   const fastForward = summarizeFastForward(runs);
   const objective = summarizeObjective(runs.map((run) => run.objective));
@@ -52,7 +60,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
   const finalState = summarizeFinalStates(runs);
   const moments = runs.flatMap((run) => run.rareEvents ?? []);
   const rareEvents = moments.length === 0 ? undefined : estimateRareEvents(moments.reduce(addMoments));
-  const summary: Summary = {
+  const sections: Summary = {
     virtualSeconds: sum(runs.map((run) => run.virtualSeconds)),
     skippedSeconds: sum(runs.map((run) => run.skippedSeconds)),
     ...(fastForward === undefined ? {} : { fastForward }),
@@ -81,10 +89,17 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     ...(changes && { changes }),
     ...(rareEvents && { rareEvents }),
   };
+  const summary = withOtherPercentiles(sections, named, (name) => timesOfAll(runs, name));
   return withCensored(
     { ...summary, ...summarizeCauses(runs, summary), ...summarizePercentiles(runs, summary, context) },
     runs,
   );
+}
+
+function timesOfAll(runs: readonly RunResult[], name: string): MergedTimes | undefined {
+  const times = runs.map((run) => timesOfRun(run).get(name) ?? null);
+  // Only failovers have percentiles without any observation.
+  return times.some(Boolean) || name.startsWith('failover') ? poolTimes(times) : undefined;
 }
 
 /** One section for each metric family that the runs have. */

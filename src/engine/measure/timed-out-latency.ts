@@ -4,9 +4,9 @@
  * An error reply is a response, and does not count.
  */
 import type { Histogram } from '../../core/statistics/histogram.ts';
-import { QUANTILES } from './censoring.ts';
+import { byUsualPercentile, rankOf, USUAL_PERCENTILES } from './percentiles.ts';
 import type { Summary } from './result.ts';
-import type { LatencyWithTimeouts, Timeouts, TimeStatistic } from './statistics-result.ts';
+import type { JudgedTime, LatencyWithTimeouts, Timeouts, TimeStatistic } from './statistics-result.ts';
 
 export const addTimeouts = (a: Timeouts, b: Timeouts): Timeouts => ({
   count: a.count + b.count,
@@ -19,29 +19,31 @@ export function quantileWithTimeouts(answered: Histogram, timeouts: number, p: n
   return amongAnswered > 1 ? undefined : answered.quantile(amongAnswered);
 }
 
+/** The least time that a request which timed out would have taken. */
+export const waitedBy = (timeouts: Timeouts, answered: Histogram): number =>
+  Math.max(timeouts.waitedSeconds, answered.max);
+
 export function latencyWithTimeouts(answered: Histogram, timeouts: Timeouts): LatencyWithTimeouts {
   const count = answered.count + timeouts.count;
-  const waited = Math.max(timeouts.waitedSeconds, answered.max);
-  const values = { mean: (answered.sum + timeouts.count * waited) / count, p50: 0, p90: 0, p99: 0, p999: 0 };
+  const waited = waitedBy(timeouts, answered);
+  const values = { mean: (answered.sum + timeouts.count * waited) / count, ...byUsualPercentile(() => waited) };
   const censored: TimeStatistic[] = [];
-  for (const [name, p] of QUANTILES) {
-    const value = quantileWithTimeouts(answered, timeouts.count, p);
+  for (const name of USUAL_PERCENTILES) {
+    const value = quantileWithTimeouts(answered, timeouts.count, rankOf(name));
     if (value === undefined) censored.push(name);
-    values[name] = value ?? waited;
+    else values[name] = value;
   }
   // Any timeout leaves the mean unbounded in theory. The mean wait of callers stands for it while timeouts lie beyond the p99.
   if (censored.includes('p99')) censored.unshift('mean');
   return { ...values, max: waited, censored: [...censored, 'max'] };
 }
 
-export interface JudgedLatency {
-  readonly value: number;
-  readonly isCensored: boolean;
-}
-
 /** By metric name, for the operations that had timeouts. */
-export function judgedLatencies({ latency }: Pick<Summary, 'latency'>): Map<string, JudgedLatency> {
-  const judged = new Map<string, JudgedLatency>();
+export function judgedLatencies({
+  latency,
+  otherPercentiles = {},
+}: Pick<Summary, 'latency' | 'otherPercentiles'>): Map<string, JudgedTime> {
+  const judged = new Map<string, JudgedTime>();
   for (const [client, operations] of Object.entries(latency)) {
     for (const [operation, { withTimeouts }] of Object.entries(operations)) {
       if (withTimeouts === undefined) continue;
@@ -52,6 +54,8 @@ export function judgedLatencies({ latency }: Pick<Summary, 'latency'>): Map<stri
       }
     }
   }
+  for (const [name, { withTimeouts }] of Object.entries(otherPercentiles))
+    if (withTimeouts) judged.set(name, withTimeouts);
   return judged;
 }
 

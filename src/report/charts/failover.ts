@@ -1,6 +1,7 @@
 /** Distribution of the time from losing a leader to having the next one. */
 
 import { failoverRows } from '../../engine/measure/failover.ts';
+import { rankOf } from '../../engine/measure/percentiles.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { INK } from '../theme.ts';
 import { tip } from './encodings.ts';
@@ -27,17 +28,13 @@ export const failoverChart: ChartMaker = (result, runs) => {
       label: null,
     });
   }
-  for (const [name, share] of [
-    ['p50', 0.5],
-    ['p90', 0.9],
-    ['p99', 0.99],
-  ] as const) {
+  for (const name of ['p50', 'p90', 'p99'] as const) {
     const value = result.summary.failover[name];
     rows.push({
       kind: 'quantile',
       seconds: value,
       value: value / unit.seconds,
-      share,
+      share: rankOf(name),
       label: result.summary.failover.censored?.includes(name) ? `${name} ≥` : name,
     });
   }

@@ -3,6 +3,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { isAmount } from '../../engine/measure/combine/combining-rules.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
+import { replacePercentile } from '../../engine/measure/percentiles.ts';
 import { variedAxes } from '../../simulation/compare/axes.ts';
 import { isChoice } from '../../simulation/compare/axis-role.ts';
 import type { Comparison, Interval, MetricInfo } from '../../simulation/compare/comparison.ts';
@@ -200,7 +201,7 @@ function describeComparison(comparison: Comparison): ChartData {
   });
   // Queueing theory speaks of the mean, so it stands beside a percentile that the user has not chosen.
   const meanTimes = [pictured, ...differing.map((metric) => names[metric])]
-    .map((name) => names.indexOf(name.replace(/\.p\d+$/, '.mean')))
+    .map((name) => names.indexOf(replacePercentile(name, 'mean')))
     .filter((metric) => names[metric]?.endsWith('.mean'));
   const describe = (info: MetricInfo, metric: number): ChartMetric => {
     const { title, counts, whyCensored } = comparedMetric({ metrics, variants }, metric);

@@ -1,6 +1,7 @@
 /** The one definition of a metric in a comparison. Titles, captions, tables, CSV files and the methods paragraph all take it from here. */
 
 import { isMaximum } from '../../engine/measure/combine/combining-rules.ts';
+import { STATISTIC_AT_END } from '../../engine/measure/percentiles.ts';
 import { isCensoredByTimeouts } from '../../engine/measure/timed-out-latency.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
 import type { Comparison, MetricInfo } from '../../simulation/compare/comparison.ts';
@@ -25,7 +26,7 @@ export const LATENCY_COUNTS =
 
 /** The first pattern that matches counts. */
 const COUNTS: readonly (readonly [metrics: RegExp, sentence: string])[] = [
-  [/^latency\..*\.(mean|p\d+|max)$/, LATENCY_COUNTS],
+  [new RegExp(`^latency\\..*${STATISTIC_AT_END.source}`), LATENCY_COUNTS],
   [
     /^availability\.requests(\.nines)?$/,
     'The success rate is the share of the requests that succeeded within their timeout, after all retries.',
@@ -37,7 +38,7 @@ const COUNTS: readonly (readonly [metrics: RegExp, sentence: string])[] = [
   ],
   [/^availability\.time(\.nines)?$/, 'Availability by time is the share of the time in which probes succeeded.'],
   [
-    /^failover\..*\b(mean|p\d+|max)$/,
+    new RegExp(`^failover\\b.*${STATISTIC_AT_END.source}`),
     'A failover lasts from the loss of a leader until a newly elected one works; planned transfers do not count.',
   ],
   [/\.throughput$/, 'Throughput counts the work that completed successfully within the measured period.'],

@@ -1,5 +1,6 @@
 /** Chooses the charts of a comparison's first screen: those that the user asked for, and then those of the experiment. */
 
+import { STATISTIC_AT_END } from '../../engine/measure/percentiles.ts';
 import type { PictureKind } from '../../scenario/compare-spec.ts';
 import type { Comparison } from '../../simulation/compare/comparison.ts';
 import { isHarmMetric, isStaleReads } from '../../simulation/compare/findings/catches.ts';
@@ -51,16 +52,15 @@ const namedMetrics = ({ metrics, hasDefaultMetrics }: ChartData): number[] =>
 
 /** The response time that the comparison is about, without its statistic: `latency.users.write`. By default it is that of most requests. */
 function timeOf(comparison: Comparison, data: ChartData): string | undefined {
-  const statistic = /\.(mean|p\d+|max)$/;
   const countOf = (name: string): number =>
-    comparison.variants[0].means[metricIndex(comparison, name.replace(statistic, '.count'))]?.mean ?? 0;
+    comparison.variants[0].means[metricIndex(comparison, name.replace(STATISTIC_AT_END, '.count'))]?.mean ?? 0;
   const times = defaultMetricsOf(comparison).times.toSorted((a, b) => countOf(b) - countOf(a));
   return [data.pictured, ...namedMetrics(data), ...data.differing]
     .map((metric) => data.metrics[metric].name)
     .concat(times)
-    .filter((name) => statistic.test(name))
-    .map((name) => name.replace(statistic, ''))
-    .find((time) => times.some((name) => name.replace(statistic, '') === time));
+    .filter((name) => STATISTIC_AT_END.test(name))
+    .map((name) => name.replace(STATISTIC_AT_END, ''))
+    .find((time) => times.some((name) => name.replace(STATISTIC_AT_END, '') === time));
 }
 
 /** Names of metrics and paths, by which a picture of the profiles chooses among several services or clients. */

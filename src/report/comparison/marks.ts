@@ -1,5 +1,7 @@
 /** The word that a picture puts beside the value of a variant. */
 
+import { splitPercentile } from '../../engine/measure/percentiles.ts';
+import { isCensoredByTimeouts } from '../../engine/measure/timed-out-latency.ts';
 import type { Variant } from '../../simulation/compare/comparison.ts';
 import type { GoalVerdict } from '../../simulation/compare/goal/goal.ts';
 import { formatAvailability } from '../format.ts';
@@ -53,7 +55,8 @@ export function verdictMark(data: ChartData, metric: number, variant: number): P
     case 'undecided':
       return { mark: means.filter(Boolean).length > 1 ? verdict : '', emphasis: 'plain' };
     default: {
-      const timesOut = verdict === 'worse' && means[variant]?.censored && /^latency\..*\.p\d+$/.test(name);
+      const timesOut =
+        verdict === 'worse' && means[variant]?.censored && isCensoredByTimeouts(name) && splitPercentile(name);
       return { mark: timesOut ? TIMEOUTS : '', emphasis: 'plain' };
     }
   }

@@ -2,6 +2,7 @@
 
 import { failoverRows } from '../../engine/measure/failover.ts';
 import { withoutTotal } from '../../engine/measure/latency-totals.ts';
+import { percentileLabel, USUAL_PERCENTILES } from '../../engine/measure/percentiles.ts';
 import type { Quantiles, Summary } from '../../engine/measure/result.ts';
 import { downtimeBasis } from '../downtime-basis.ts';
 import { formatSeconds, quantileTexts } from '../format.ts';
@@ -68,7 +69,7 @@ export const timesSection: ReportSection = {
     const columns: TableColumn<Row>[] = [
       [rows.length === 0 ? 'Times  none' : 'Times', null, ([name]) => name],
       ['count', null, ([, times]) => count(times.count)],
-      ...['p50', 'p90', 'p99', 'p99.9', 'max'].map(
+      ...[...USUAL_PERCENTILES.map(percentileLabel), 'max'].map(
         (title, i): TableColumn<Row> => [title, null, ([, times]) => quantileTexts(times)[i]],
       ),
     ];

@@ -1,15 +1,16 @@
 /** The metrics that the keys of `compare` can name, in full or by a short name. */
 
+import { knownName } from '../../engine/measure/combine/other-percentiles.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 import type { Scenario } from '../scenario.ts';
 import { type ResolvedMetric, resolveMetric } from '../short-names/resolve-metric.ts';
 import { reportUnknownMetric } from './compile-expectations.ts';
-import type { MetricUnit } from './known-metrics.ts';
+import { type MetricUnit, unitOfMetric } from './known-metrics.ts';
 
 export interface ComparedMetrics {
-  /** By full name. */
+  /** By full name. It has an unusual percentile once `read` has returned it. */
   readonly units: ReadonlyMap<string, MetricUnit>;
   resolve(written: string): ResolvedMetric;
   /** The full name and the unit. Undefined if the name has no meaning or several, which is reported. */
@@ -31,7 +32,8 @@ export function comparedMetrics(
   const units = new Map(known);
   let variants: { readonly names: readonly string[]; readonly scenarios: readonly Scenario[] } | undefined;
   const resolve = (written: string): ResolvedMetric => {
-    if (known.has(written)) return { kind: 'found', metric: written };
+    const metric = knownName(written, known);
+    if (metric !== undefined) return { kind: 'found', metric };
     if (variants === undefined) {
       const compiled = compileVariants();
       const measured = new Map(compiled.flatMap(({ metrics }) => [...metrics]));
@@ -42,7 +44,11 @@ export function comparedMetrics(
   };
   const read: ComparedMetrics['read'] = (written, at) => {
     const resolved = resolve(written);
-    if (resolved.kind === 'found') return { name: resolved.metric, unit: units.get(resolved.metric)! };
+    if (resolved.kind === 'found') {
+      const unit = unitOfMetric(resolved.metric, units)!;
+      units.set(resolved.metric, unit);
+      return { name: resolved.metric, unit };
+    }
     const choices = resolved.kind === 'ambiguous' ? resolved.choices : resolved.near;
     if (choices.length === 0) return void reportUnknownMetric(written, at, known, reporter);
     // What a short name means depends on the clients, so it cannot be judged until the rest of the file is right.

@@ -1,6 +1,8 @@
 /** `availability.time >= 99.999%`: a metric, a comparison and a value in the metric's unit. */
 
+import { knownName, withPercentileOf } from '../../engine/measure/combine/other-percentiles.ts';
 import { suggestMetrics } from '../../engine/measure/metric-info.ts';
+import { invalidPercentileIn } from '../../engine/measure/percentiles.ts';
 import { isOwnMetric } from '../../engine/measure/policy-metrics.ts';
 import type { Located } from '../decode/shape.ts';
 import { messages } from '../messages.ts';
@@ -9,7 +11,7 @@ import type { Span } from '../problems/source-text.ts';
 import type { Expectation } from '../scenario.ts';
 import { type ScalarNode, spanWithin } from '../yaml/tree.ts';
 import { expectationMeant } from './expectation-meant.ts';
-import { type MetricUnit, readMetricValue } from './known-metrics.ts';
+import { type MetricUnit, readMetricValue, unitOfMetric } from './known-metrics.ts';
 
 const FORM = /^(\s*)([^\s<>=!]+)(\s*)([<>=!]+)(\s*)(.*?)\s*$/s;
 const OPERATORS: readonly string[] = ['<', '<=', '==', '!=', '>=', '>'] satisfies Expectation['operator'][];
@@ -22,11 +24,9 @@ export const reportUnknownMetric = (
   metrics: ReadonlyMap<string, MetricUnit>,
   reporter: Reporter,
 ) => {
-  // The nearest name would be another percentile, which is another goal.
-  const [, times, percentile] = /^(.*)\.(p[\d.]+)$/.exec(metric.replace(/\.p(\d+)\.(\d+)$/, '.p$1$2')) ?? [];
-  if (metrics.has(`${times}.p99`) && !metrics.has(`${times}.${percentile}`))
-    return void reporter.report(at, messages.unknownPercentile(percentile));
-  const { nearest, others } = suggestMetrics(metric, [...metrics.keys()]);
+  const invalid = invalidPercentileIn(metric);
+  if (invalid !== undefined) return void reporter.report(at, messages.invalidPercentile(invalid));
+  const { nearest, others } = suggestMetrics(metric, withPercentileOf(metric, [...metrics.keys()]));
   reporter.report(at, messages.unknownMetric(metric, nearest, others));
 };
 
@@ -42,15 +42,15 @@ const compileOne = (
   { reporter, hasProbe }: ExpectContext,
 ): Expectation | undefined => {
   const match = FORM.exec(written.text);
-  const isKnown = match !== null && metrics.has(match[2]);
-  const meant = isKnown ? undefined : expectationMeant(written.text, { metrics: [...metrics.keys()], hasProbe });
+  const name = match === null ? undefined : knownName(match[2], metrics);
+  const meant = name ? undefined : expectationMeant(written.text, { metrics: [...metrics.keys()], hasProbe });
   if (meant !== undefined) return reporter.report(written, messages.expectationInWords(written.text, meant));
   if (match === null) return reporter.report(written, messages.badExpectation(written.text));
   const [, indent, metric, gap, operator, secondGap, value] = match;
   const metricAt = indent.length;
   const operatorAt = metricAt + metric.length + gap.length;
   const valueAt = operatorAt + operator.length + secondGap.length;
-  const unit = metrics.get(metric);
+  const unit = name === undefined ? undefined : unitOfMetric(name, metrics);
   if (unit === undefined) {
     reportUnknownMetric(metric, spanWithin(written, metricAt, metric.length), metrics, reporter);
   }
@@ -58,7 +58,7 @@ const compileOne = (
   if (comparison === undefined) {
     reporter.report(spanWithin(written, operatorAt, operator.length), messages.unknownOperator(operator));
   }
-  if (unit === undefined) return undefined;
+  if (name === undefined || unit === undefined) return undefined;
   if (!hasProbe && /^availability\.time\b/.test(metric))
     reporter.warn(spanWithin(written, metricAt, metric.length), messages.timeWithoutProbe(metric));
   if (!hasProbe && /^(downtime\.|incidents$)/.test(metric))
@@ -70,7 +70,7 @@ const compileOne = (
       messages.badExpectedValue(metric, read.message),
     );
   }
-  return comparison && { expression: written.text.trim(), metric, operator: comparison, value: read.value };
+  return comparison && { expression: written.text.trim(), metric: name, operator: comparison, value: read.value };
 };
 
 /** Returns the valid expectations and reports the others. A variant of a comparison may lack the algorithm whose own metric is expected. */
@@ -81,6 +81,6 @@ export const compileExpectations = (
 ): Expectation[] =>
   written.flatMap(({ node, value }) => {
     const metric = FORM.exec(value)?.[2] ?? '';
-    if (node.type !== 'scalar' || (context.isVariant && isOwnMetric(metric) && !metrics.has(metric))) return [];
+    if (node.type !== 'scalar' || (context.isVariant && isOwnMetric(metric) && !knownName(metric, metrics))) return [];
     return compileOne(node, metrics, context) ?? [];
   });

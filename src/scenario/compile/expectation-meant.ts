@@ -1,6 +1,7 @@
 /** The expectation that a phrase in plain English stands for: `error rate < 0.1%`, `p99 < 200ms`, `no stale reads`. */
 import { parseShare } from '../../core/units/parse-quantity.ts';
 import { FAILED_REQUESTS } from '../../engine/measure/metrics.ts';
+import { readPercentile, replacePercentile } from '../../engine/measure/percentiles.ts';
 
 export interface ExpectationContext {
   readonly metrics: readonly string[];
@@ -45,7 +46,8 @@ export function expectationMeant(text: string, { metrics, hasProbe }: Expectatio
   if (/^(failed( requests)?|failures)$/.test(phrase)) return `${FAILED_REQUESTS} ${operator} ${value}`;
   const allowed = /^(error|failure)s? (rate|ratio)$/.test(phrase) && complementOf(value);
   if (allowed) return `availability.requests ${OPPOSITES[operator] ?? operator} ${allowed}`;
-  const [, statistic] = /^(?:latency[ .])?(p50|p90|p99|p999|mean|max)(?:[ .]latency)?$/.exec(phrase) ?? [];
-  const latencies = metrics.filter((name) => name.startsWith('latency.') && name.endsWith(`.${statistic}`));
-  return latencies.length === 1 ? `${latencies[0]} ${operator} ${value}` : undefined;
+  const statistic = phrase.replace(/^latency[ .]|[ .]latency$/g, '');
+  if (!['mean', 'max'].includes(statistic) && readPercentile(statistic) === undefined) return undefined;
+  const latencies = metrics.filter((name) => /^latency\..*\.p99$/.test(name));
+  return latencies.length === 1 ? `${replacePercentile(latencies[0], statistic)} ${operator} ${value}` : undefined;
 }

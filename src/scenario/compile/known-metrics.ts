@@ -16,6 +16,7 @@ import { metricInfo } from '../../engine/measure/metric-info.ts';
 import { type MetricMeaning, QUANTILE_NAMES } from '../../engine/measure/metric-meaning.ts';
 import { OBJECTIVE_METRICS } from '../../engine/measure/objective/objective.ts';
 import { BALANCE_METRICS } from '../../engine/measure/overview/balance-result.ts';
+import { replacePercentile } from '../../engine/measure/percentiles.ts';
 import { REPAIR_COUNTS, REPAIR_METRICS } from '../../engine/measure/repair/repair-metrics.ts';
 import { serviceKinds } from '../../engine/service-runtime/registry.ts';
 import type { ServiceSpec } from '../../engine/service-runtime/service.ts';
@@ -148,6 +149,10 @@ export const knownMetrics = (
   names.push('cost.perYear', 'virtualSeconds', 'skippedSeconds', 'extrapolatedSeconds');
   return new Map(names.map((name) => [name, unitOf(metricInfo(name))]));
 };
+
+/** For one of the `known` metrics, or another percentile of one of their times. */
+export const unitOfMetric = (name: string, known: ReadonlyMap<string, MetricUnit>): MetricUnit | undefined =>
+  known.get(name) ?? known.get(replacePercentile(name, 'p99'));
 
 function readRatio(text: string): Parsed<number> {
   const plain = plainNumber(text, false);

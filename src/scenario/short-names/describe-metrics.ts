@@ -2,6 +2,7 @@
 
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { metricTitle } from '../../engine/measure/metric-title.ts';
+import { STATISTIC_AT_END } from '../../engine/measure/percentiles.ts';
 import type { Scenario } from '../scenario.ts';
 import { metricWords } from './metric-words.ts';
 
@@ -26,17 +27,16 @@ export type LoadSources = Pick<Scenario, 'clients' | 'jobs'>;
 const OF_SEVERAL_RUNS = /\.(ci95\.\w+|nines|relativeError)$|^availability\.\w+\.mean$/;
 /** Users mean the service that they call. The throughput of a cache's origin, for example, counts only the misses. */
 const SEEN_BY_CALLERS = /^(services|pools|external)\..+\.(throughput|goodput|offeredLoad|availability|uptime)$/;
-const STATISTIC = /\.(mean|p\d+|max)$/;
 
 /** Usual names that are neither in a metric's full name nor in its title. `needs`: the clients that measure it. */
 const USUAL_NAMES: readonly { metrics: RegExp; names: Words; needs?: 'users' | 'probes' }[] = [
   { metrics: /^availability\.requests$/, names: ['availability'], needs: 'users' },
   { metrics: /^availability\.time$/, names: ['availability'], needs: 'probes' },
-  { metrics: /^elections\..+\.takeover\.(mean|p\d+|max)$/, names: ['failover', 'failover time'] },
+  { metrics: new RegExp(`^elections\\..+\\.takeover${STATISTIC_AT_END.source}`), names: ['failover', 'failover time'] },
   { metrics: /^cost\.perYear$/, names: ['cost'] },
   { metrics: /^services\..+\.throughput$/, names: ['goodput'] },
   { metrics: /\.utilization$/, names: ['cpu utilization', 'cpu usage', 'server utilization'] },
-  { metrics: /^latency\..+\.(mean|p\d+|max)$/, names: ['request latency', 'client latency'] },
+  { metrics: new RegExp(`^latency\\..+${STATISTIC_AT_END.source}`), names: ['request latency', 'client latency'] },
 ];
 
 /** The positions of the parts that depend on the scenario. The owner is the first. A region is none: its name is always needed. */
@@ -54,7 +54,7 @@ function describe(name: string, usualNames: Words, needsOwner: (owner: string) =
   const variable = variableParts(name);
   const owner = variable.length === 0 ? undefined : parts[1];
   const general = parts.map((part, i) => (variable.includes(i) ? '_' : part)).join('.');
-  const statistic = STATISTIC.exec(name)?.[1];
+  const statistic = STATISTIC_AT_END.exec(name)?.[1];
   // A count of latencies has no subject in its last part, unlike `stores.kv.staleReads`.
   const key = owner === undefined || name.endsWith('.count') ? '' : general.slice(general.indexOf('_'));
   const subjects = [general, key, metricTitle(general, []), ...usualNames]

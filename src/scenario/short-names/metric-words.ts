@@ -1,9 +1,9 @@
 /** Splits a metric's name, its title, or a user's name for it into words that can be compared. */
+import { PERCENTILE_PATTERN, readPercentile } from '../../engine/measure/percentiles.ts';
 
 /** Applied in this order to the text in lower case. */
 const SPELLINGS: readonly (readonly [RegExp, string])[] = [
-  [/\b(\d\d(?:\.\d+)?)(?:th)?[ -]percentile\b/g, 'p$1'],
-  [/\bp(\d\d)\.(\d+)\b/g, 'p$1$2'],
+  [/\b(\d+(?:\.\d+)?)(?:st|nd|rd|th)?[ -]percentile\b/g, 'p$1'],
   [/\bresponse[ -]times?\b/g, 'latency'],
   [/\bhit[ -]ratio\b/g, 'hit rate'],
 ];
@@ -18,14 +18,18 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['utilisation', 'utilization'],
 ]);
 
-const FILLERS: readonly string[] = ['', 'of', 'the'];
+/** A percentile is one word, with its point. */
+const WORD = new RegExp(`${PERCENTILE_PATTERN}(?![\\p{L}\\d])|[\\p{L}\\d]+`, 'gu');
+
+const FILLERS: readonly string[] = ['of', 'the'];
 
 /** `['p99', 'read', 'latency']` for "99th-percentile read latency". A plural stays one, because "failovers" is a count and "failover" a time. */
-export const metricWords = (text: string): string[] =>
-  SPELLINGS.reduce(
-    (spelt, [pattern, standard]) => spelt.replace(pattern, standard),
+export function metricWords(text: string): string[] {
+  const spelt = SPELLINGS.reduce(
+    (before, [pattern, standard]) => before.replace(pattern, standard),
     text.replace(/([a-z\d])([A-Z][a-z\d])/g, '$1 $2').toLowerCase(),
-  )
-    .split(/[^\p{L}\d]+/u)
+  );
+  return (spelt.match(WORD) ?? [])
     .filter((word) => !FILLERS.includes(word))
-    .map((word) => SYNONYMS.get(word) ?? word);
+    .map((word) => SYNONYMS.get(word) ?? readPercentile(word) ?? word);
+}

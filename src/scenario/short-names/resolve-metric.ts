@@ -4,7 +4,8 @@
  */
 
 import { nearestName } from '../../core/nearest-name.ts';
-import { QUANTILE_NAMES } from '../../engine/measure/metric-meaning.ts';
+import { knownName, withPercentileOf } from '../../engine/measure/combine/other-percentiles.ts';
+import { invalidPercentileIn, isPercentile, USUAL_PERCENTILES } from '../../engine/measure/percentiles.ts';
 import { type DescribedMetric, describeMetrics, type LoadSources } from './describe-metrics.ts';
 import { metricWords } from './metric-words.ts';
 
@@ -18,7 +19,6 @@ type Words = readonly string[];
 
 /** Several times the longest title. It bounds the search for a hint. */
 const LENGTH_MAX = 200;
-const PERCENTILE = /^p\d+$/;
 /** A misspelt full name gets a better hint by its spelling. */
 const FULL_NAME = /[a-z]\.[a-z]/i;
 /** No metric is this share. The success rate is the rest of it to 100 %, and so only a hint. */
@@ -55,10 +55,9 @@ function nearMetrics(words: Words, metrics: readonly DescribedMetric[]): string[
   const withAll = metrics.filter((metric) => allows(metric, words)).map(({ name }) => name);
   if (withAll.length > 0) return withAll;
   const known = [...new Set(metrics.flatMap(({ optional }) => optional.flat()))];
-  const percentiles = QUANTILE_NAMES.filter((name) => PERCENTILE.test(name));
   const respelt = words.map((word) => nearestName(word, known) ?? word);
   const attempts = [
-    percentiles.map((percentile) => words.map((word) => word.replace(PERCENTILE, percentile))),
+    USUAL_PERCENTILES.map((percentile) => words.map((word) => (isPercentile(word) ? percentile : word))),
     [respelt],
     [words, respelt].flatMap((all) => all.map((_, i) => all.toSpliced(i, 1))),
   ];
@@ -72,12 +71,17 @@ export function resolveMetric(
   names: readonly string[],
   workloads: readonly LoadSources[],
 ): ResolvedMetric {
-  if (names.includes(written)) return { kind: 'found', metric: written };
+  const metric = knownName(written, new Set(names));
+  if (metric !== undefined) return { kind: 'found', metric };
   const words = written.length > LENGTH_MAX ? [] : metricWords(written);
   if (words.length === 0) return { kind: 'unknown', near: [] };
-  const metrics = describeMetrics(names, workloads);
+  const metrics = describeMetrics(
+    words.reduce((all, word) => withPercentileOf(word, all), names),
+    workloads,
+  );
   const choices = meanings(words, metrics);
   if (choices.length === 1) return { kind: 'found', metric: choices[0] };
   if (choices.length > 1) return { kind: 'ambiguous', choices };
-  return { kind: 'unknown', near: FULL_NAME.test(written) ? [] : nearMetrics(words, metrics) };
+  const hasOwnHint = FULL_NAME.test(written) || invalidPercentileIn(written) !== undefined;
+  return { kind: 'unknown', near: hasOwnHint ? [] : nearMetrics(words, metrics) };
 }

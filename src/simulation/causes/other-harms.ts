@@ -4,6 +4,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { sum } from '../../engine/measure/aggregate-runs.ts';
 import { NO_SOURCE } from '../../engine/measure/causes/attribution.ts';
 import type { LossMeasure } from '../../engine/measure/causes/measured-causes.ts';
+import { NO_SCENARIO } from '../../engine/measure/intervals/fault-survey.ts';
 import { findMetric } from '../../engine/measure/metric-families.ts';
 import { sectionOf } from '../../engine/measure/metric-family.ts';
 import { lookUpMetric } from '../../engine/measure/metrics.ts';
@@ -12,7 +13,7 @@ import { SHARE_BINS } from '../../engine/measure/overview/overview-result.ts';
 import type { HarmRow, LossBurst, RunResult } from '../../engine/measure/result.ts';
 import { summarize } from '../../engine/measure/summarize.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
-import { evaluateMetric } from '../expectation.ts';
+import { evaluateMetric, metricsNamedBy } from '../expectation.ts';
 import type { LossRecord, TimedLoss } from './loss-record.ts';
 
 export interface OtherHarm {
@@ -49,7 +50,7 @@ function eventsOf(run: RunResult, measure: LossMeasure): number {
 }
 
 function amountIn(run: RunResult, measure: LossMeasure, expectations: readonly Expectation[]): number {
-  const summary = summarize([run]);
+  const summary = summarize([run], NO_SCENARIO, metricsNamedBy(expectations));
   const expectation = expectations.find(({ expression }) => expression === measure);
   if (expectation === undefined) return (lookUpMetric(summary, measure) ?? 0) * eventsOf(run, measure);
   const { pass, undecided, value } = evaluateMetric(expectation, summary);

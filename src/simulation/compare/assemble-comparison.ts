@@ -29,6 +29,7 @@ import { goalOf, judgeGoal, limitOf } from './goal/goal.ts';
 import { type GridPoint, gridOf } from './grid.ts';
 import { disqualifiedOf, judgeExpectations } from './judge-expectations.ts';
 import { combineVariants } from './pooling/combine-variants.ts';
+import { addingPercentiles } from './pooling/run-percentiles.ts';
 import { type CombinableRun, timesOfRuns } from './pooling/variant-values.ts';
 import { mergeProfiles } from './profiles/merge-profiles.ts';
 import type { RunProfile } from './profiles/profile.ts';
@@ -76,6 +77,8 @@ export interface ComparisonContext
   readonly changes?: readonly CompareChange[];
   /** Names of the metrics asked for; none: those of `run-metrics.ts`. */
   readonly metrics: readonly string[];
+  /** Further metrics that charts need. */
+  readonly plotted?: readonly string[];
   /** The expectations of the scenario file. */
   readonly expect?: readonly Expectation[];
   /** See `CompareSpec.disqualify`. Changes are ranked against their baseline, and ignore it. */
@@ -91,7 +94,25 @@ export interface ComparisonContext
   readonly until?: Pick<UntilOutcome, 'metric' | 'halfWidth' | 'most'>;
 }
 
-export function assembleComparison(runs: readonly ComparedRun[], context: ComparisonContext): Comparison {
+/** Every metric that the file or the command names. */
+function namedMetrics({
+  metrics,
+  plotted = [],
+  until,
+  expect = [],
+  references = [],
+  claims = [],
+  writtenAnswer,
+}: ComparisonContext): string[] {
+  const slots = [
+    ...claims.flatMap((claim) => ('right' in claim ? [claim.left, claim.right] : claim.left)),
+    ...(writtenAnswer?.parts ?? []).filter((part) => typeof part !== 'string'),
+  ];
+  return [...metrics, ...plotted, ...[until ?? [], expect, references, slots].flat().map(({ metric }) => metric)];
+}
+
+export function assembleComparison(measured: readonly ComparedRun[], context: ComparisonContext): Comparison {
+  const runs = measured.map(addingPercentiles(namedMetrics(context)));
   const comparison = compareVariants(runs, { ...context, scenario: withAssumedShares(runs, context) });
   const { changes, scenarios } = context;
   if (changes === undefined) {

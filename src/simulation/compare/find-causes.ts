@@ -9,7 +9,7 @@ import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type CauseSearch, searchOfRuns } from '../causes/cause-search.ts';
 import { runExperiment } from '../causes/run-experiment.ts';
-import { evaluateAll } from '../expectation.ts';
+import { evaluateAll, metricsNamedBy } from '../expectation.ts';
 import { intervalContext } from '../shortcuts/fault-schedule/interval-context.ts';
 import { harmsOf } from '../worst-harm.ts';
 import { suspectSettings } from './remedies/suspect-settings.ts';
@@ -30,7 +30,11 @@ export function findCauses(
   runs: readonly RunResult[],
   { budget, skip, source, overrides }: CauseOptions = {},
 ): MeasuredCauses | undefined {
-  const summary = summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
+  const summary = summarize(
+    runs,
+    intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean),
+    metricsNamedBy(scenario.expect),
+  );
   const [worst] = harmsOf({ summary, expectations: evaluateAll(scenario.expect, summary, runs.length) });
   if (worst === undefined) return undefined;
   const subject = source && { source, options: { overrides, force: true }, scenario };

@@ -1,6 +1,7 @@
 /** The messages that users see when a comparison cannot be made. */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
+import { PERCENTILE_FORM } from '../../engine/measure/percentiles.ts';
 import { trafficHint } from '../../engine/measure/traffic-metrics.ts';
 
 /** Beyond reading as powers of ten. */
@@ -53,6 +54,9 @@ export const messages = {
         ? `expected such as ${some.join(', ')}; \`fivenines list metrics\` shows all`
         : `did you mean ${nearest}?`
     }`,
+  invalidPercentile: (written: string) => `${written} is no percentile: expected ${PERCENTILE_FORM}`,
+  percentileNotStored: (metric: string) =>
+    `${metric} was not computed, and a stored comparison has too little of its histograms: give this --plot to \`fivenines compare\``,
   ambiguousMetric: (metric: string, choices: readonly string[]) =>
     `"${metric}" can mean several metrics: expected one of ${choices.join(', ')}`,
   incomparableMetric: (metric: string, instead: string) =>

@@ -3,7 +3,9 @@
 import type { Parsed } from '../../core/units/messages.ts';
 import { parseLinearRange } from '../../core/units/parse-linear-range.ts';
 import { parseQuantity, type QuantityKind } from '../../core/units/parse-quantity.ts';
+import { knownName, withPercentileOf } from '../../engine/measure/combine/other-percentiles.ts';
 import { metricInfo, suggestMetrics } from '../../engine/measure/metric-info.ts';
+import { invalidPercentileIn } from '../../engine/measure/percentiles.ts';
 import { COMMON_TO_VARIANTS, type CompareAxis, type CompareUntil } from '../../scenario/compare-spec.ts';
 import type { MetricInfo } from './comparison.ts';
 import { messages } from './messages.ts';
@@ -100,11 +102,13 @@ const LISTED = 8;
 export function checkMetrics(asked: readonly string[], known: readonly string[]): string | undefined {
   const comparable = known.filter((name) => !isLeftOut(name));
   const names = new Set(comparable);
-  const wrong = asked.find((metric) => !names.has(metric));
+  const wrong = asked.find((metric) => knownName(metric, names) === undefined);
   if (wrong === undefined) return undefined;
+  const invalid = invalidPercentileIn(wrong);
+  if (invalid !== undefined) return messages.invalidPercentile(invalid);
   const instead = wrong.replace(/(\.ci95)?\.\w+$/, '');
   if (isLeftOut(wrong) && names.has(instead)) return messages.incomparableMetric(wrong, instead);
-  const { nearest, others } = suggestMetrics(wrong, comparable);
+  const { nearest, others } = suggestMetrics(wrong, withPercentileOf(wrong, comparable));
   return messages.unknownMetric(wrong, nearest, others.slice(0, LISTED));
 }
 

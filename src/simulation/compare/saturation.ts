@@ -1,5 +1,6 @@
 /** Finds the axis of a comparison that raises the load, and the variants in which a service no longer keeps up with it. */
 import { findMetric } from '../../engine/measure/metric-families.ts';
+import { STATISTIC_AT_END } from '../../engine/measure/percentiles.ts';
 import type { Comparison } from './comparison.ts';
 import { linesOf } from './grid.ts';
 
@@ -66,7 +67,7 @@ export function loadSweep(comparison: Comparison, service: string): LoadSweep | 
 
 /** The service whose response time a metric measures. Undefined for any other metric. */
 export function serviceOfLatency({ scenario: { targets = {} } }: Comparison, metric: string): string | undefined {
-  if (!/\.(mean|p\d+|max)$/.test(metric)) return undefined;
+  if (!STATISTIC_AT_END.test(metric)) return undefined;
   const client = /^latency\.(.+)\.[^.]+\.\w+$/.exec(metric)?.[1];
   if (client !== undefined) return Object.hasOwn(targets, client) ? targets[client] : undefined;
   const declared = findMetric(metric);

@@ -2,15 +2,16 @@
 
 import { confidenceInterval } from '../../../core/statistics/confidence-interval.ts';
 import { pseudoValues } from '../../../core/statistics/weighted-mean.ts';
-import type { CombinedValue, TimeStatistic } from '../statistics-result.ts';
-import { isPercentile, percentileInterval } from './percentile-interval.ts';
+import { isPercentile, type Percentile } from '../percentiles.ts';
+import type { CombinedValue } from '../statistics-result.ts';
+import { percentileInterval } from './percentile-interval.ts';
 import type { RareFault } from './rare-faults.ts';
-import { poolTimes, type TimesByRun } from './run-times.ts';
+import { percentileOf, poolTimes, type TimesByRun } from './run-times.ts';
 
 /** One metric in several runs. The lists are by run. */
 export interface RunValues {
   /** Default: `mean`. A percentile needs `times`. */
-  readonly over?: TimeStatistic | 'sum';
+  readonly over?: 'mean' | 'sum' | 'max' | Percentile;
   /** Null: the run lacks the metric. */
   readonly values: readonly (number | null)[];
   /** For a share or a mean: the number of cases that it is of. Absent: the runs count alike. */
@@ -42,19 +43,27 @@ export function combineRuns(own: RunValues, rareFaults: readonly RareFault[] = [
   const known = own.values.filter((value) => value !== null);
   const runs = known.length;
   if (runs === 0) return null;
+  if (times && isPercentile(over)) return combinePercentile(times, over, runs, rareFaults);
   const statistics = times && poolTimes(times).statistics;
   // A running mean of whole numbers can miss a limit that they meet exactly.
-  const pooled = over === 'sum' ? known.reduce((a, b) => a + b) / runs : statistics?.[over];
+  const pooled = over === 'sum' ? known.reduce((a, b) => a + b) / runs : statistics?.[over as 'mean' | 'max'];
   const mark = statistics?.censored?.some((each) => each === over) && { censored: true as const };
   if (over === 'max') return { mean: pooled ?? known.reduce((a, b) => Math.max(a, b)), ci95: null, runs, ...mark };
-  if (times && pooled !== undefined && isPercentile(over)) {
-    const interval = mark || runs < 2 ? { ci95: null } : percentileInterval(times, over, rareFaults);
-    return { mean: pooled, ...interval, runs, ...mark };
-  }
   const { mean, ci95 } = confidenceInterval(evenlyWeighted(own).filter((value) => value !== null));
   // A timeout counts as at least the slowest answer of all runs, and so for more than in its own run.
   const shift = (pooled ?? mean) - mean;
   return { mean: pooled ?? mean, ci95: ci95[1] < Infinity ? [ci95[0] + shift, ci95[1] + shift] : null, runs, ...mark };
+}
+
+function combinePercentile(
+  times: TimesByRun,
+  percentile: Percentile,
+  runs: number,
+  rareFaults: readonly RareFault[],
+): CombinedValue {
+  const { value: mean, isCensored } = percentileOf(poolTimes(times), percentile);
+  if (isCensored) return { mean, ci95: null, runs, censored: true };
+  return { mean, ...(runs < 2 ? { ci95: null } : percentileInterval(times, percentile, rareFaults)), runs };
 }
 
 /** What a summary has: the combined value, but the total of a sum. */

@@ -1,7 +1,7 @@
 /** How the runs of each metric combine. The metrics of a family declare it themselves, and the others are declared here. */
 
 import { findMetric } from '../metric-families.ts';
-import { QUANTILE_METRICS } from '../metric-meaning.ts';
+import { isQuantileName, type QuantileName } from '../metric-meaning.ts';
 import type { RunValues } from './combine-runs.ts';
 
 export interface CombiningRule {
@@ -34,9 +34,9 @@ export function combiningRuleOf(name: string): CombiningRule {
   const declared = findMetric(name)?.metric;
   const dot = name.lastIndexOf('.');
   const owner = name.slice(0, dot);
-  const last = name.slice(dot + 1) as keyof typeof QUANTILE_METRICS;
+  const last = name.slice(dot + 1) as QuantileName;
   const over = declared?.over ?? 'mean';
-  if (over === 'quantiles' || (TIMES.test(name) && Object.hasOwn(QUANTILE_METRICS, last)))
+  if (over === 'quantiles' || (TIMES.test(name) && isQuantileName(last)))
     return last === 'count' ? { over: 'sum', fillsZeros: true } : { over: last, times: owner };
   if (declared?.statistic) return { over: declared.statistic.name, times: `${owner}.${declared.statistic.of}` };
   if (declared) return { over, ...(declared.by === 'user' && { fillsZeros: true }) };

@@ -6,16 +6,11 @@
 
 import { normalQuantile } from '../../../core/maths/normal-quantile.ts';
 import { confidenceInterval } from '../../../core/statistics/confidence-interval.ts';
-import { QUANTILES } from '../censoring.ts';
-import type { CombinedValue, Percentile } from '../statistics-result.ts';
+import { type Percentile, rankOf } from '../percentiles.ts';
+import type { CombinedValue } from '../statistics-result.ts';
 import { quantileWithTimeouts } from '../timed-out-latency.ts';
 import { mayFillTail, type RareFault } from './rare-faults.ts';
-import { poolTimes, sharesAbove, type TimesByRun } from './run-times.ts';
-
-export const PERCENTILE_RANKS = Object.fromEntries(QUANTILES) as Readonly<Record<Percentile, number>>;
-
-export const isPercentile = (name: string | undefined): name is Percentile =>
-  name !== undefined && Object.hasOwn(PERCENTILE_RANKS, name);
+import { percentileOf, poolTimes, sharesAbove, type TimesByRun } from './run-times.ts';
 
 const Z = normalQuantile(0.975);
 /** A threshold of this factor also counts the values that equal the percentile. */
@@ -27,9 +22,9 @@ export function percentileInterval(
   percentile: Percentile,
   rareFaults: readonly RareFault[],
 ): Pick<CombinedValue, 'ci95' | 'openTail'> {
-  const { histogram, timeouts, statistics } = poolTimes(times);
-  const rank = PERCENTILE_RANKS[percentile];
-  const value = statistics[percentile];
+  const { histogram, timeouts } = poolTimes(times);
+  const rank = rankOf(percentile);
+  const { value } = percentileOf({ histogram, timeouts }, percentile);
   const timedOut = timeouts?.count ?? 0;
   // Runs with a handful of requests in the tail can agree by chance, but independent requests would vary this much.
   const binomialError = Z * Math.sqrt((rank * (1 - rank)) / (histogram.count + timedOut));

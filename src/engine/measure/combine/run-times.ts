@@ -3,8 +3,10 @@
 import { createHistogram, type Histogram, type HistogramData } from '../../../core/statistics/histogram.ts';
 import { pseudoValues } from '../../../core/statistics/weighted-mean.ts';
 import { quantilesOf } from '../aggregate-runs.ts';
-import type { Quantiles, Timeouts, TimeStatistic } from '../statistics-result.ts';
-import { addTimeouts, latencyWithTimeouts } from '../timed-out-latency.ts';
+import { mayRise } from '../censoring.ts';
+import { type Percentile, rankOf } from '../percentiles.ts';
+import type { JudgedTime, Quantiles, Timeouts, TimeStatistic } from '../statistics-result.ts';
+import { addTimeouts, latencyWithTimeouts, quantileWithTimeouts, waitedBy } from '../timed-out-latency.ts';
 
 export interface RunTimes extends HistogramData {
   /** They are not in the histogram, and count as slower than all of its values. */
@@ -14,9 +16,12 @@ export interface RunTimes extends HistogramData {
 /** By run. Null: the run observed none. */
 export type TimesByRun = readonly (RunTimes | null)[];
 
-export interface PooledTimes {
+export interface MergedTimes {
   readonly histogram: Histogram;
-  readonly timeouts: Timeouts | undefined;
+  readonly timeouts?: Timeouts;
+}
+
+export interface PooledTimes extends MergedTimes {
   readonly statistics: Pick<Quantiles, TimeStatistic | 'censored'>;
 }
 
@@ -36,6 +41,15 @@ export function poolTimes(times: TimesByRun): PooledTimes {
   const pooled = { histogram, timeouts, statistics };
   pooledLists.set(times, pooled);
   return pooled;
+}
+
+/** Timeouts count. Without observations it is 0, like the values of `quantilesOf`. */
+export function percentileOf({ histogram, timeouts }: MergedTimes, percentile: Percentile): JudgedTime {
+  const rank = rankOf(percentile);
+  if (timeouts === undefined)
+    return { value: histogram.count === 0 ? 0 : histogram.quantile(rank), isCensored: mayRise(histogram, rank) };
+  const value = quantileWithTimeouts(histogram, timeouts.count, rank);
+  return { value: value ?? waitedBy(timeouts, histogram), isCensored: value === undefined };
 }
 
 /** The values of a bucket count as evenly spaced, as they do for a quantile. */

@@ -3,10 +3,10 @@
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { IntervalContext } from '../intervals/fault-survey.ts';
 import { metricsOf } from '../metrics.ts';
+import { isPercentile } from '../percentiles.ts';
 import type { CombinedValue, RunResult, Summary } from '../result.ts';
 import { combineRuns } from './combine-runs.ts';
 import { combiningRuleOf, isTimeOfRequests } from './combining-rules.ts';
-import { isPercentile } from './percentile-interval.ts';
 import { rareFaultsOf } from './rare-faults.ts';
 import { timesOfRun } from './run-parts.ts';
 import type { TimesByRun } from './run-times.ts';

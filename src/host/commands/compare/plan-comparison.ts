@@ -201,6 +201,7 @@ export async function planComparison(
     ...(isAsWritten && { writtenAnswer: spec?.answer, claims: spec?.claims }),
     ...design,
     metrics,
+    ...(plots.length > 0 && { plotted: plots.flat() }),
     expect,
     disqualify: handIns !== undefined || spec?.disqualify,
     method,

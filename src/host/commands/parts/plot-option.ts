@@ -1,6 +1,8 @@
 /** `--plot X,Y` of `compare` and `report`. */
 
+import { knownName } from '../../../engine/measure/combine/other-percentiles.ts';
 import type { MetricPlot } from '../../../report/comparison/metric-plots.ts';
+import { messages } from '../../../simulation/compare/messages.ts';
 import { withoutNines } from '../../../simulation/compare/nines.ts';
 import { checkMetrics } from '../../../simulation/compare/parse-options.ts';
 import { UsageError } from '../../process/usage-error.ts';
@@ -14,7 +16,7 @@ export const PLOT_OPTION = {
   },
 } as const;
 
-/** `known`: the names of the metrics. Throws a UsageError. */
+/** `known`: the names of the metrics, without other percentiles than the usual ones. Throws a UsageError. */
 export function readPlots(texts: readonly string[] | undefined, known: readonly string[]): MetricPlot[] {
   return (texts ?? []).map((text) => {
     const names = text.split(',').map((name) => name.trim());
@@ -23,6 +25,15 @@ export function readPlots(texts: readonly string[] | undefined, known: readonly 
     }
     const unfit = checkMetrics(names.map(withoutNines), known);
     if (unfit !== undefined) throw new UsageError(`--plot: ${unfit}`);
-    return [names[0], names[1]];
+    const [x, y] = names.map((name) => knownName(name, new Set(known)) ?? name);
+    return [x, y];
   });
+}
+
+/** The same for a stored comparison, which has only the percentiles that were named when it was made. */
+export function readStoredPlots(texts: readonly string[] | undefined, stored: readonly string[]): MetricPlot[] {
+  const plots = readPlots(texts, stored);
+  const missing = plots.flat().find((name) => !stored.includes(withoutNines(name)));
+  if (missing !== undefined) throw new UsageError(`--plot: ${messages.percentileNotStored(missing)}`);
+  return plots;
 }

@@ -2,6 +2,7 @@
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { metricInfo } from '../../../engine/measure/metric-info.ts';
+import { replacePercentile } from '../../../engine/measure/percentiles.ts';
 import { lostDataAmong } from '../../harms-in-order.ts';
 import type { Comparison } from '../comparison.ts';
 import { COST_METRIC } from '../rank-changes.ts';
@@ -29,7 +30,7 @@ export function defaultMetricsAmong(
   const matching = (pattern: RegExp): string[] => names.filter((name) => pattern.test(name));
   const usual = usualMetrics(names, Infinity);
   const times = usual.filter((name) => metricInfo(name).unit === 'seconds');
-  const meanTimes = times.map((name) => name.replace(/\.p\d+$/, '.mean')).filter((name) => names.includes(name));
+  const meanTimes = times.map((name) => replacePercentile(name, 'mean')).filter((name) => names.includes(name));
   const lostData = lostDataAmong(names);
   const availability = names.filter(isAvailability);
   const closedLoops = names.filter((name) => isResultOfClosedLoop(name, scenario));

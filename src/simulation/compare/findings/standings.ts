@@ -9,6 +9,7 @@
 
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { holm } from '../../../core/statistics/holm.ts';
+import { splitPercentile } from '../../../engine/measure/percentiles.ts';
 import { isCensoredByTimeouts } from '../../../engine/measure/timed-out-latency.ts';
 import { variedAxes } from '../axes.ts';
 import { isChoice } from '../axis-role.ts';
@@ -102,7 +103,7 @@ export function standingsOf(
   const info = metrics[metric];
   const unmet = hasBest(comparison, metric) ? unmetVariants(comparison) : new Set<number>();
   // One timeout makes a mean a lower bound, which may still be close. A percentile among the timeouts was never reached.
-  const isPercentile = isCensoredByTimeouts(info.name) && /\.p\d+$/.test(info.name);
+  const isPercentile = isCensoredByTimeouts(info.name) && splitPercentile(info.name) !== undefined;
   const meanOf = (variant: number): Interval | null => variants[variant].means[metric];
   const tierOf = (variant: number): number =>
     meanOf(variant) === null ? 4 : 2 * Number(unmet.has(variant)) + Number(meanOf(variant)?.censored === true);

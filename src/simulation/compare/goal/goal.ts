@@ -10,12 +10,12 @@ import { toSeconds, YEAR } from '../../../core/time.ts';
 import { isCensored } from '../../../engine/measure/censored-metrics.ts';
 import { evenlyWeighted } from '../../../engine/measure/combine/combine-runs.ts';
 import { isMaximum } from '../../../engine/measure/combine/combining-rules.ts';
-import { isPercentile, PERCENTILE_RANKS } from '../../../engine/measure/combine/percentile-interval.ts';
 import type { RareFault } from '../../../engine/measure/combine/rare-faults.ts';
 import { sharesAbove } from '../../../engine/measure/combine/run-times.ts';
 import { availabilityValue } from '../../../engine/measure/intervals/estimate-availability.ts';
 import { metricInfo } from '../../../engine/measure/metric-info.ts';
-import type { ExpectationOutcome, Percentile } from '../../../engine/measure/result.ts';
+import { isPercentile, type Percentile, rankOf, splitPercentile } from '../../../engine/measure/percentiles.ts';
+import type { ExpectationOutcome } from '../../../engine/measure/result.ts';
 import type { Expectation, Scenario } from '../../../scenario/scenario.ts';
 import { formatOf } from '../../../scenario/service-formats.ts';
 import { evaluateAvailability, evaluateExpectation, measureOfMetric } from '../../expectation.ts';
@@ -140,7 +140,7 @@ function atLevel(mean: number, [low, high]: Bounds, runs: number, level: number)
  * percentile has no upper bound.
  */
 function isPercentileClear(own: SeedValues, percentile: Percentile, limit: number, level: number): boolean {
-  const tail = 1 - PERCENTILE_RANKS[percentile];
+  const tail = 1 - rankOf(percentile);
   const [least, most] = boundsOfMean(sharesAbove(own.times ?? [], limit), level);
   if ((own.mean?.mean ?? 0) <= limit) return most < tail && !mayExceed(own, limit);
   const values = own.values.filter((value) => value !== null);
@@ -177,7 +177,7 @@ function outcomesOf(
   const isExact = part.operator === '==' || part.value === 0 || isMaximum(metric);
   if (isExact) return [measured];
   const { mean } = own.mean;
-  const blurred = /\.p\d+$/.test(metric) ? [mean * (1 - RESOLUTION), mean * (1 + RESOLUTION)] : [];
+  const blurred = splitPercentile(metric) ? [mean * (1 - RESOLUTION), mean * (1 + RESOLUTION)] : [];
   if (isPercentile(own.over))
     return [measured, ...(isPercentileClear(own, own.over, part.value, level) ? blurred : [0, Infinity]).map(at)];
   const ends = (unit === 'share' && better === 'higher' ? boundsOfShare : boundsOfMean)(values, level);

@@ -6,12 +6,14 @@
 import type { Obstacle } from '../../../engine/measure/estimate-result.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { valuesOfRange } from '../../../scenario/search-range.ts';
+import { metricsNamedBy } from '../../expectation.ts';
 import { assembleComparison, type ComparedRun, type ComparisonContext } from '../assemble-comparison.ts';
 import { rareFaultsIn } from '../availability-intervals.ts';
 import type { Comparison } from '../comparison.ts';
 import { withoutSeedsNeeded } from '../estimated-runs.ts';
 import { type GridPoint, gridOf } from '../grid.ts';
 import { messages } from '../messages.ts';
+import { addingPercentiles } from '../pooling/run-percentiles.ts';
 import { levelOf } from '../rank.ts';
 import { withRunNotes } from '../run-notes.ts';
 import { budgetOf, stageAfter, workOf } from '../seed-stages.ts';
@@ -121,8 +123,10 @@ export class RangeSearch {
   }
 
   private judge({ scenario, measured }: RangeTrial): JudgedGoal {
-    const evidence = { ...(measured as GoalEvidence), rareFaults: rareFaultsIn(scenario, measured?.runs ?? []) };
-    return judgeGoal(goalOf(this.context.expect ?? [], [scenario]), evidence, levelOf(this.context));
+    const { expect = [] } = this.context;
+    const runs = (measured?.runs ?? []).map(addingPercentiles(metricsNamedBy(expect)));
+    const evidence = { ...(measured as GoalEvidence), runs, rareFaults: rareFaultsIn(scenario, runs) };
+    return judgeGoal(goalOf(expect, [scenario]), evidence, levelOf(this.context));
   }
 
   private addTrials(choose: typeof valuesToLocate): RangeTrial[] {

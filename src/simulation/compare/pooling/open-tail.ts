@@ -3,7 +3,7 @@
 import { ln } from '../../../core/maths/ln.ts';
 import { studentTTails } from '../../../core/maths/student-t-tails.ts';
 import { createRunningMoments } from '../../../core/statistics/running-moments.ts';
-import { isPercentile, PERCENTILE_RANKS } from '../../../engine/measure/combine/percentile-interval.ts';
+import { isPercentile, rankOf } from '../../../engine/measure/percentiles.ts';
 import type { SeedValues } from './seed-values.ts';
 
 /** With this many runs, a test of shares keeps its level even then. `npm run validate -- findings` measures that. */
@@ -32,6 +32,6 @@ export function mayExceed(own: SeedValues, limit: number, bySeed?: SeedValues['v
   if (own.mean.openTail.reason === 'rare-fault') return true;
   if (own.mean.runs >= SEEDS_FOR_OPEN_TAIL) return false;
   // A run that exceeds the limit can do so with most of its requests, so such runs must be rarer than the tail.
-  const level = 1 - PERCENTILE_RANKS[own.over];
+  const level = 1 - rankOf(own.over);
   return ![own.values.map(() => limit), bySeed].some((limits) => limits && staysBelow(own, limits, level));
 }

@@ -3,9 +3,8 @@
 import { confidenceInterval } from '../../../core/statistics/confidence-interval.ts';
 import { mean } from '../../../engine/measure/aggregate-runs.ts';
 import { combineRuns, evenlyWeighted } from '../../../engine/measure/combine/combine-runs.ts';
-import { isPercentile, PERCENTILE_RANKS } from '../../../engine/measure/combine/percentile-interval.ts';
 import { observationsIn, sharesAbove } from '../../../engine/measure/combine/run-times.ts';
-import type { Percentile } from '../../../engine/measure/statistics-result.ts';
+import { isPercentile, type Percentile, rankOf } from '../../../engine/measure/percentiles.ts';
 import type { Interval } from '../comparison.ts';
 import { pairedDifference, type RawDifference, unlessSignOpen } from '../paired-difference.ts';
 import { mayExceed } from './open-tail.ts';
@@ -50,7 +49,7 @@ function linearized(own: SeedValues): number[] | undefined {
 function testOfShares(a: SeedValues, b: SeedValues): RawDifference | undefined {
   const threshold = Math.sqrt(combinedOf(a) * combinedOf(b)) || (combinedOf(a) + combinedOf(b)) / 2;
   const excesses = [a, b].map((own) => {
-    const tail = 1 - PERCENTILE_RANKS[own.over as Percentile];
+    const tail = 1 - rankOf(own.over as Percentile);
     return sharesOf(own, threshold).map((share) => share - tail);
   });
   const distances = excesses.map(mean);

@@ -2,8 +2,8 @@
 
 import { isConstant } from '../../../core/statistics/weighted-mean.ts';
 import type { RunValues } from '../../../engine/measure/combine/combine-runs.ts';
-import { isPercentile } from '../../../engine/measure/combine/percentile-interval.ts';
 import type { TimesByRun } from '../../../engine/measure/combine/run-times.ts';
+import { isPercentile } from '../../../engine/measure/percentiles.ts';
 import type { Comparison, Interval } from '../comparison.ts';
 import { type PackedTimes, packTimes, tailOf, unpackTimes } from './packed-times.ts';
 

@@ -6,10 +6,10 @@ import { serviceLosses, type WeightedShare } from '../../../engine/measure/cause
 import { isCensored } from '../../../engine/measure/censored-metrics.ts';
 import { combineRuns, type RunValues } from '../../../engine/measure/combine/combine-runs.ts';
 import { combiningRuleOf, isTimeOfRequests } from '../../../engine/measure/combine/combining-rules.ts';
-import { isPercentile } from '../../../engine/measure/combine/percentile-interval.ts';
 import type { RareFault } from '../../../engine/measure/combine/rare-faults.ts';
 import { timesOfRun, weightsOfRun } from '../../../engine/measure/combine/run-parts.ts';
 import { observationsIn, type TimesByRun } from '../../../engine/measure/combine/run-times.ts';
+import { isPercentile } from '../../../engine/measure/percentiles.ts';
 import type { RunResult, Summary } from '../../../engine/measure/result.ts';
 import { type PackedTimes, packTimes, unpackTimes } from './packed-times.ts';
 import type { SeedValues } from './seed-values.ts';

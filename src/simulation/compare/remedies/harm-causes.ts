@@ -2,12 +2,15 @@
 
 import { mean } from '../../../engine/measure/aggregate-runs.ts';
 import { availabilityOfMeasure } from '../../../engine/measure/causes/measured-causes.ts';
+import { otherPercentilesAmong } from '../../../engine/measure/combine/other-percentiles.ts';
+import { NO_SCENARIO } from '../../../engine/measure/intervals/fault-survey.ts';
 import type { RunResult, Summary } from '../../../engine/measure/result.ts';
+import { summarize } from '../../../engine/measure/summarize.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { CauseSearch } from '../../causes/cause-search.ts';
 import { type ExaminedRun, examinedPartOf } from '../../causes/loss-record.ts';
 import type { OtherHarm } from '../../causes/other-harms.ts';
-import { evaluateAll, measureOfMetric } from '../../expectation.ts';
+import { evaluateAll, measureOfMetric, metricsNamedBy } from '../../expectation.ts';
 import { availabilityMeasure, harmsOf, type MeasuredHarm } from '../../worst-harm.ts';
 
 export interface ExaminedRunWithHarms extends ExaminedRun {
@@ -16,7 +19,10 @@ export interface ExaminedRunWithHarms extends ExaminedRun {
 
 const NO_HARM: OtherHarm = { losses: [], hasTimes: true };
 
-export function examineHarms(run: RunResult, summary: Summary, { expect }: Scenario): ExaminedRunWithHarms {
+/** `usual`: the summary of the run, without other percentiles than the usual ones. */
+export function examineHarms(run: RunResult, usual: Summary, { expect }: Scenario): ExaminedRunWithHarms {
+  const named = metricsNamedBy(expect);
+  const summary = otherPercentilesAmong(named).length === 0 ? usual : summarize([run], NO_SCENARIO, named);
   const harms = harmsOf({ summary, expectations: evaluateAll(expect, summary, 1) }).map(({ metric, measure }) => ({
     metric,
     measure,

@@ -14,11 +14,13 @@ import { causeTable } from '../../../engine/measure/causes/summarize-causes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { CauseSearch } from '../../causes/cause-search.ts';
 import { GOOD_PART, SCREENING } from '../../causes/setting-causes.ts';
+import { metricsNamedBy } from '../../expectation.ts';
 import { sequentialCpuSeconds } from '../../sequential-cost.ts';
 import type { ComparedRun } from '../assemble-comparison.ts';
 import { availabilitiesOf } from '../availability-intervals.ts';
 import type { JudgedTrial } from '../comparison.ts';
 import type { RunMeasurement } from '../measure-run.ts';
+import { addingPercentiles } from '../pooling/run-percentiles.ts';
 import { partGains } from './combinations.ts';
 import {
   deriveCandidates,
@@ -94,7 +96,9 @@ export class RunSearch {
   }
 
   /** Every run of a round must be recorded before the next round is taken. */
-  record({ variant, seed, scenario, isScreening }: WantedRun, { examined, ...measured }: RunMeasurement): void {
+  record({ variant, seed, scenario, isScreening }: WantedRun, run: RunMeasurement): void {
+    const named = metricsNamedBy(this.subject.scenario.expect).concat(this.asked ?? []);
+    const { examined, ...measured } = addingPercentiles(named)(run);
     this.spent += workOf(measured);
     if (isScreening) return void this.screenings.set(scenario, measured);
     if (examined !== undefined) this.examined.push(examined);

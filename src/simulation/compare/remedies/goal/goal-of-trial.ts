@@ -1,6 +1,7 @@
 /** Judges the goal for the trials of a search, which differ in their seeds and may be estimates. */
 
 import { isAmount, isMaximum } from '../../../../engine/measure/combine/combining-rules.ts';
+import { splitPercentile, valuesNeededFor } from '../../../../engine/measure/percentiles.ts';
 import type { Expectation, Scenario } from '../../../../scenario/scenario.ts';
 import { evaluateExpectation } from '../../../expectation.ts';
 import { availabilitiesOf, rareFaultsIn } from '../../availability-intervals.ts';
@@ -18,8 +19,12 @@ const LATENCY_MARGIN = 1.25;
 
 export const goalOfScenario = (scenario: Scenario): Expectation[] => goalOf(scenario.expect, [scenario]);
 
-/** The samples of an estimate have too few requests for higher percentiles. */
-const isEstimatedLatency = (metric: string): boolean => /^latency\..*\.(mean|p\d\d)$/.test(metric);
+/** The samples of an estimate have too few requests for percentiles beyond the p1 and the p99. */
+function isEstimatedLatency(metric: string): boolean {
+  const { percentile } = splitPercentile(metric) ?? {};
+  const isSampled = percentile ? valuesNeededFor(percentile) <= valuesNeededFor('p99') : metric.endsWith('.mean');
+  return metric.startsWith('latency.') && isSampled;
+}
 
 const undecided = (part: JudgedPart): JudgedPart => ({ ...part, verdict: 'undecided' });
 

@@ -17,10 +17,14 @@ import {
 } from '../../../../engine/measure/causes/attribution.ts';
 import { causeTable } from '../../../../engine/measure/causes/summarize-causes.ts';
 import { withCensored } from '../../../../engine/measure/censored-metrics.ts';
+import { withOtherPercentiles } from '../../../../engine/measure/combine/other-percentiles.ts';
+import { latencyName } from '../../../../engine/measure/combine/run-parts.ts';
+import type { MergedTimes } from '../../../../engine/measure/combine/run-times.ts';
 import type { ObjectiveSummary } from '../../../../engine/measure/objective/objective.ts';
 import type { AvailabilityEstimate, Quantiles, Summary } from '../../../../engine/measure/result.ts';
 import { latencyWithTimeouts } from '../../../../engine/measure/timed-out-latency.ts';
 import { hasLatencyTotal } from '../../../../engine/service-runtime/registry.ts';
+import { metricsNamedBy } from '../../../expectation.ts';
 import { hasUserUptime } from '../sample/user-downtime.ts';
 import { sumOf } from '../sums.ts';
 import { summarizeLoad } from './estimate-load.ts';
@@ -50,6 +54,9 @@ export function summarizeEstimate(estimation: Estimation): Summary {
 }
 
 type Rounding = (count: number) => number;
+
+/** Collects the merged times, by the names of `timesOfRun`. */
+type Histograms = Map<string, MergedTimes>;
 
 /** The summary without the objective. */
 export function summarizeAmounts(estimation: Estimation, round: Rounding): Summary {
@@ -89,7 +96,8 @@ export function summarizeAmounts(estimation: Estimation, round: Rounding): Summa
     const { kind, calls } = services[name];
     return { kind, calls, ...(isCalled && { availability }), downtimeShare: down.share, lostShare: own.share };
   };
-  return {
+  const histograms: Histograms = new Map();
+  const summary: Summary = {
     virtualSeconds,
     skippedSeconds: 0,
     cost: { perYear: (estimation.total('cost') * YEAR) / scenario.duration },
@@ -111,11 +119,12 @@ export function summarizeAmounts(estimation: Estimation, round: Rounding): Summa
       return { cause, incidents: incidents.get(cause) ?? 0, seconds, share };
     }),
     incidents: sumOf([...incidents.values()], (each) => each),
-    ...failoversOf(estimation, round),
+    ...failoversOf(estimation, round, histograms),
     latency: latenciesOf(
       estimation,
       { unanswered: new Map(rows('unanswered')), timeouts: new Map(rows('timeouts')) },
       round,
+      histograms,
     ),
     ...familySections(estimation),
     load: summarizeLoad(estimation),
@@ -127,6 +136,7 @@ export function summarizeAmounts(estimation: Estimation, round: Rounding): Summa
     },
     violations: sumOf(outcomes, ({ violations }) => sumOf(violations, ({ count = 1 }) => count)),
   };
+  return withOtherPercentiles(summary, metricsNamedBy(scenario.expect), (name) => histograms.get(name));
 }
 
 /** Amounts in binary fractions add up exactly, so a single cause has a share of exactly 1. */
@@ -183,7 +193,11 @@ function weightedEpisodes(estimation: Estimation): (FinishedSample & { readonly 
 /** Histograms count whole values, so each failover is recorded as this many. */
 const FAILOVER_UNIT = 10_000;
 
-function failoversOf(estimation: Estimation, round: Rounding): Pick<Summary, 'failover' | 'failoverByStore'> {
+function failoversOf(
+  estimation: Estimation,
+  round: Rounding,
+  histograms: Histograms,
+): Pick<Summary, 'failover' | 'failoverByStore'> {
   const all = createHistogram();
   const byStore = new Map<string, Histogram>();
   for (const { outcome, times } of weightedEpisodes(estimation).filter((each) => each.times > 0)) {
@@ -200,6 +214,8 @@ function failoversOf(estimation: Estimation, round: Rounding): Pick<Summary, 'fa
       getOrCreate(byStore, service.split('/')[0], createHistogram).merge(data);
     }
   }
+  histograms.set('failover', { histogram: all });
+  for (const [store, histogram] of byStore) histograms.set(`failover.${store}`, { histogram });
   const scaled = (histogram: Histogram): Quantiles => {
     return { ...quantilesOf(histogram), count: round(histogram.count / FAILOVER_UNIT) };
   };
@@ -212,6 +228,7 @@ function latenciesOf(
   estimation: Estimation,
   { unanswered, timeouts }: Record<'unanswered' | 'timeouts', ReadonlyMap<string, number>>,
   round: Rounding,
+  histograms: Histograms,
 ): Summary['latency'] {
   const { steady, scenario } = estimation;
   const episodes = weightedEpisodes(estimation);
@@ -254,10 +271,12 @@ function latenciesOf(
       scenario.clients.find((client) => client.name === name.slice(0, dot))?.timeout ?? 0,
     );
     const operation = endpointIn(name.slice(dot + 1)) ?? name.slice(dot + 1);
+    const timedOut = count > 0 ? { count, waitedSeconds } : undefined;
+    histograms.set(latencyName(name), { histogram, timeouts: timedOut });
     getOrCreate(byClient, name.slice(0, dot), (): Record<string, Quantiles> => ({}))[operation] = {
       ...quantilesOf(histogram),
       ...(missing > 0 && { unanswered: missing }),
-      ...(count > 0 && { withTimeouts: latencyWithTimeouts(histogram, { count, waitedSeconds }) }),
+      ...(timedOut && { withTimeouts: latencyWithTimeouts(histogram, timedOut) }),
       simulated,
     };
   }
