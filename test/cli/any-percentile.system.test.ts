@@ -35,7 +35,13 @@ const valuesOf = ({ metrics, variants }: Comparison, metric: string) =>
 describe('an expectation about any percentile', () => {
   it('has its value, its interval and its row in metrics.csv', () => {
     const names = [`${LATENCY}.p95`, `${LATENCY}.p97.5`, 'pools.web.sojourn.p25', 'pools.web.wait.p75'];
-    const { cwd, status, stdout } = call('run', queue(`expect: [${names.map((name) => `${name} < 1s`)}]`), '--json');
+    const { cwd, status, stdout } = call(
+      'run',
+      queue(`expect: [${names.map((name) => `${name} < 1s`)}]`),
+      '--json',
+      '--charts',
+      'csv',
+    );
     const { summary, expectations }: Result = JSON.parse(stdout);
     expect(status).toBe(0);
     // Half of the requests wait, and their wait is distributed like the whole time.
@@ -43,7 +49,7 @@ describe('an expectation about any percentile', () => {
     const [low, high] = summary.percentiles?.[`${LATENCY}.p95`].ci95 ?? [];
     expect(low).toBeLessThan(expectations[0].value as number);
     expect(high).toBeGreaterThan(expectations[0].value as number);
-    expect(readFileSync(join(cwd, 'out/metrics.csv'), 'utf8')).toContain(`${LATENCY}.p97_5,`);
+    expect(readFileSync(join(cwd, 'out/charts/metrics.csv'), 'utf8')).toContain(`${LATENCY}.p97_5,`);
   });
 
   it('counts timeouts, and is a lower bound among them', () => {
@@ -96,6 +102,13 @@ describe('a comparison by any percentile', () => {
     const { goal, metrics }: Comparison = JSON.parse(stdout);
     expect(goal?.variants.map((each) => each?.verdict)).toEqual(['met', 'missed']);
     expect(metrics.map(({ name }) => name)).not.toContain(`${LATENCY}.p80`);
+  });
+
+  it('searches a range for a goal that is written with a point', () => {
+    // One server has a p97.5 of 74 ms, and the service time alone one of 37 ms.
+    const text = queue(`expect: [${LATENCY}.p97.5 < 55ms]`).replace('5min', '1min');
+    const { stdout } = call('compare', text, '--vary', 'services.web.instances=1..3');
+    expect(stdout).toContain('meet the goal: 2.\nGoal: 97.5th-percentile latency < 55 ms.');
   });
 
   it.each(['p100', `${LATENCY}.p975`])('refuses %s', (metric) => {

@@ -69,6 +69,13 @@ const RELATIONS_BY_NAME: readonly Relation[] = [
   ['changes.#.downtime', '<=', 'downtime.seconds'],
 ];
 
+const compare = (what: string, left: number, relation: string, right: number): Finding[] =>
+  unless(
+    (relation === '=' ? Math.abs(left - right) : left - right) <= ROUNDING * Math.max(1, right),
+    'metrics of the same events agree',
+    () => `${what} does not hold: ${left} and ${right}`,
+  );
+
 export function consistent(outcome: Outcome): Finding[] {
   const { scenario, run, metrics } = outcome;
   const names = [...scenario.services.map(({ name }) => name), ...Object.keys(run.changes ?? {})];
@@ -81,12 +88,6 @@ export function consistent(outcome: Outcome): Finding[] {
     const matches = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^.]+')}$`);
     return [...metrics].reduce((total, [name, value]) => (matches.test(name) ? total + value : total), 0);
   };
-  const compare = (what: string, left: number, relation: string, right: number): Finding[] =>
-    unless(
-      (relation === '=' ? Math.abs(left - right) : left - right) <= ROUNDING * Math.max(1, right),
-      'metrics of the same events agree',
-      () => `${what} does not hold: ${left} and ${right}`,
-    );
   const unavailability = 1 - (run.availability.time ?? 1);
   return [
     ...relations.flatMap(([a, relation, b]) => compare(`${a} ${relation} ${b}`, sum(a), relation, sum(b))),

@@ -55,6 +55,10 @@ export function replacePercentile(metric: string, statistic: string): string {
   return split ? `${split.of}.${statistic}` : metric;
 }
 
+/** `latency.users.call.p999` for `latency.users.call.p99.9`. Any other name is returned as it is. */
+export const nameInResults = (metric: string): string =>
+  replacePercentile(metric, splitPercentile(metric)?.percentile ?? '');
+
 const percentageOf = (name: Percentile): string => name.slice(1).replace(/_|(?<=^99)(?=\d)/, '.');
 
 /** In 0..1. The point is moved in the text, because a division by 100 would round. */

@@ -1,7 +1,7 @@
 /** The one definition of a metric in a comparison. Titles, captions, tables, CSV files and the methods paragraph all take it from here. */
 
 import { isMaximum } from '../../engine/measure/combine/combining-rules.ts';
-import { STATISTIC_AT_END } from '../../engine/measure/percentiles.ts';
+import { nameInResults, STATISTIC_AT_END } from '../../engine/measure/percentiles.ts';
 import { isCensoredByTimeouts } from '../../engine/measure/timed-out-latency.ts';
 import type { Expectation } from '../../scenario/scenario.ts';
 import type { Comparison, MetricInfo } from '../../simulation/compare/comparison.ts';
@@ -88,7 +88,7 @@ export function expectationsText({ metrics }: Comparison, some: readonly Pick<Ex
     if (metric === undefined) return expression;
     const isMoney = metrics[names.indexOf(metric)]?.unit === 'money';
     const amount = metric.endsWith('.nines') ? `${value} nines` : value.replace(/^[\d.]+(?=[a-zA-Z%]+$)/, '$& ');
-    return `${lowerCased(metricTitle(metric, names))} ${OPERATORS[operator] ?? operator} ${isMoney ? `$${amount.replace(/^\d+/, (whole) => formatWhole(Number(whole)))}` : amount}`;
+    return `${lowerCased(metricTitle(nameInResults(metric), names))} ${OPERATORS[operator] ?? operator} ${isMoney ? `$${amount.replace(/^\d+/, (whole) => formatWhole(Number(whole)))}` : amount}`;
   });
   return plain(texts.join('; '), 300);
 }

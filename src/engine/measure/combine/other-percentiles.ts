@@ -4,7 +4,13 @@
  */
 
 import { metricsOf } from '../metrics.ts';
-import { type Percentile, replacePercentile, splitPercentile, USUAL_PERCENTILES } from '../percentiles.ts';
+import {
+  nameInResults,
+  type Percentile,
+  replacePercentile,
+  splitPercentile,
+  USUAL_PERCENTILES,
+} from '../percentiles.ts';
 import type { Summary } from '../result.ts';
 import type { OtherPercentile } from '../statistics-result.ts';
 import { combiningRuleOf } from './combining-rules.ts';
@@ -24,7 +30,7 @@ export interface NamedPercentile {
 export function namedPercentile(metric: string): NamedPercentile | undefined {
   const { percentile } = splitPercentile(metric) ?? {};
   if (percentile === undefined) return undefined;
-  const name = replacePercentile(metric, percentile);
+  const name = nameInResults(metric);
   const { over, times } = combiningRuleOf(name);
   if (times === undefined || over !== percentile) return undefined;
   return { name, percentile, sibling: replacePercentile(metric, 'p99'), times };
