@@ -186,7 +186,8 @@ describe('a family with metrics by class and by user', () => {
   it.each([
     ['a.b.wait.big.p99', 'a.b'],
     ['a.wait.p99', undefined],
-    ['a.wait.big.p42', undefined],
+    ['a.wait.big.p42', 'a'],
+    ['a.wait.big.p420', undefined],
     ['a.dominantShare.ann.lee', 'a'],
     ['a.dominantShare', undefined],
     ['submitted.submitted', 'submitted'],
