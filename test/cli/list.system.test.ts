@@ -51,7 +51,7 @@ describe('fivenines list', () => {
   it('shows every metric with its unit and which way is better, on one line', () => {
     const { stdout } = fivenines(['list', 'metrics']);
     expect(stdout).toMatch(
-      /\n {2}latency\.<client>\.<operation>\.<quantile> +seconds, lower is better; the latency .* mean, p50/,
+      /\n {2}latency\.<client>\.<operation>\.<quantile> +seconds, lower is better; the latency .* any percentile/,
     );
     expect(stdout).not.toMatch(/is better(; <quantile>.*)?\n/);
     expect(stdout).toMatch(/\n {2}availability\.time +share, higher is better; the share of simulated time in which/);
