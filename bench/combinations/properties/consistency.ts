@@ -1,5 +1,8 @@
 /** What must hold in every result: its numbers are numbers, and metrics of the same events agree with each other. */
 import { metricInfo } from '../../../src/engine/measure/metric-info.ts';
+import { metricsOf } from '../../../src/engine/measure/metrics.ts';
+import { replacePercentile } from '../../../src/engine/measure/percentiles.ts';
+import { summarize } from '../../../src/engine/measure/summarize.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { type Outcome, unansweredOfUsers } from '../simulate.ts';
@@ -66,6 +69,13 @@ const RELATIONS_BY_NAME: readonly Relation[] = [
   ['changes.#.downtime', '<=', 'downtime.seconds'],
 ];
 
+const compare = (what: string, left: number, relation: string, right: number): Finding[] =>
+  unless(
+    (relation === '=' ? Math.abs(left - right) : left - right) <= ROUNDING * Math.max(1, right),
+    'metrics of the same events agree',
+    () => `${what} does not hold: ${left} and ${right}`,
+  );
+
 export function consistent(outcome: Outcome): Finding[] {
   const { scenario, run, metrics } = outcome;
   const names = [...scenario.services.map(({ name }) => name), ...Object.keys(run.changes ?? {})];
@@ -78,12 +88,6 @@ export function consistent(outcome: Outcome): Finding[] {
     const matches = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^.]+')}$`);
     return [...metrics].reduce((total, [name, value]) => (matches.test(name) ? total + value : total), 0);
   };
-  const compare = (what: string, left: number, relation: string, right: number): Finding[] =>
-    unless(
-      (relation === '=' ? Math.abs(left - right) : left - right) <= ROUNDING * Math.max(1, right),
-      'metrics of the same events agree',
-      () => `${what} does not hold: ${left} and ${right}`,
-    );
   const unavailability = 1 - (run.availability.time ?? 1);
   return [
     ...relations.flatMap(([a, relation, b]) => compare(`${a} ${relation} ${b}`, sum(a), relation, sum(b))),
@@ -94,13 +98,21 @@ export function consistent(outcome: Outcome): Finding[] {
       unavailability * run.virtualSeconds,
     ),
     ...compare('unanswered requests in the trace <= errors', unansweredOfUsers(outcome).length, '<=', sum('errors')),
-    ...[...metrics.keys()]
-      .filter((name) => name.endsWith('.p50'))
-      .flatMap((name) => {
-        const values = ['p50', 'p90', 'p99', 'p999', 'max'].map((quantile) => sum(name.replace(/p50$/, quantile)));
-        return values
-          .slice(1)
-          .flatMap((value, i) => compare(`the order of the quantiles of ${name}`, values[i], '<=', value));
-      }),
+    ...quantilesInOrder(outcome),
   ];
+}
+
+const RISING = ['p5', 'p50', 'p90', 'p97_5', 'p99', 'p999', 'p9999', 'max'];
+
+/** Every time has any percentile. One that is missing is NaN here, and in no order. */
+function quantilesInOrder({ run, metrics }: Outcome): Finding[] {
+  const times = [...metrics.keys()].filter((name) => name.endsWith('.p50'));
+  const namesOf = (median: string): string[] => RISING.map((quantile) => replacePercentile(median, quantile));
+  const all = metricsOf(summarize([run], undefined, times.flatMap(namesOf)));
+  return times.flatMap((name) => {
+    const values = namesOf(name).map((each) => all.get(each) ?? Number.NaN);
+    return values
+      .slice(1)
+      .flatMap((value, i) => compare(`the order of the quantiles of ${name}`, values[i], '<=', value));
+  });
 }
