@@ -58,21 +58,23 @@ describe('--records', () => {
     const cwd = project();
     succeed([...RUN, '--records', '--out', 'a', '--charts', 'csv'], cwd);
     const lines = readFileSync(join(cwd, 'a/charts/metrics.csv'), 'utf8').split('\r\n');
-    const reported = new Map(lines.map((line) => line.split(',')).map(([name, value]) => [name, Number(value)]));
+    const column = (at: number) =>
+      new Map(lines.map((line) => line.split(',')).map((cells) => [cells[0], Number(cells[at])]));
+    const [reported, withTimeouts] = [column(1), column(4)];
     const rows = rowsOf(join(cwd, 'a'), 'requests').filter(({ probe }) => probe === 'false');
     const times = rows
       .filter(({ outcome }) => outcome === 'ok')
       .map(({ seconds }) => Number(seconds))
       .sort((a, b) => a - b);
     expect(times.length).toBeLessThan(rows.length);
-    expect(times.length / rows.length).toBeCloseTo(reported.get('availability.requests'), 4);
+    expect(times.length / rows.length).toBeCloseTo(reported.get('availability.requests'), 9);
     expect(times.reduce((a, b) => a + b) / times.length).toBeCloseTo(reported.get('latency.users.call.mean'), 9);
     // A request that timed out counts as slower than all answers. A bucket of the histogram is 1.6 % wide.
-    const ranked = times.length + rows.filter(({ reason }) => reason === 'timeout').length;
-    for (const percent of [50, 90]) {
-      const exact = times[Math.ceil((percent / 100) * ranked) - 1];
-      expect(Math.abs(reported.get(`latency.users.call.p${percent}`) / exact - 1)).toBeLessThan(0.016);
-    }
+    const timeouts = rows.filter(({ reason }) => reason === 'timeout').length;
+    const errorOf = (values: Map<string, number>, percent: number, ranked: number) =>
+      Math.abs(values.get(`latency.users.call.p${percent}`) / times[Math.ceil((percent / 100) * ranked) - 1] - 1);
+    for (const percent of [50, 90, 99]) expect(errorOf(reported, percent, times.length)).toBeLessThan(0.016);
+    for (const percent of [50, 90]) expect(errorOf(withTimeouts, percent, times.length + timeouts)).toBeLessThan(0.016);
   });
 
   it('has the result of --no-skip, and the documented columns', () => {
@@ -215,7 +217,7 @@ describe('--records', () => {
     await expect(run(file, options)).rejects.toThrow(/needs a folder/);
     const { summary } = await run(file, { ...options, out: join(cwd, 'a') });
     expect(rowsOf(join(cwd, 'a'), 'requests').filter(({ client }) => client === 'users')).toHaveLength(
-      summary.availability.requestCounts.attempted,
+      summary.availability.counts.attempted,
     );
   });
 });
