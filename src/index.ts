@@ -84,6 +84,6 @@ export type {
 export { buildSimulation, type Simulation } from './simulation/build-simulation.ts';
 export { findCauses } from './simulation/compare/find-causes.ts';
 export type { TippingMap } from './simulation/compare/tipping-map.ts';
-export { type SteppedRun, type StepRows, startRun } from './simulation/records/start-run.ts';
+export { type StartedRun, type StepRows, startRun } from './simulation/records/start-run.ts';
 export type { FailoverRow, JobRow, RequestRow, ScalingRow, ValueRow } from './simulation/records/tables.ts';
 export { runScenario } from './simulation/run-scenario.ts';

@@ -59,7 +59,7 @@ describe('--records', () => {
     succeed([...RUN, '--records', '--out', 'a', '--charts', 'csv'], cwd);
     const lines = readFileSync(join(cwd, 'a/charts/metrics.csv'), 'utf8').split('\r\n');
     const column = (at: number) =>
-      new Map(lines.map((line) => line.split(',')).map((cells) => [cells[0], Number(cells[at])]));
+      Object.fromEntries(lines.map((line) => line.split(',')).map((cells) => [cells[0], Number(cells[at])]));
     const [reported, withTimeouts] = [column(1), column(4)];
     const rows = rowsOf(join(cwd, 'a'), 'requests').filter(({ probe }) => probe === 'false');
     const times = rows
@@ -67,12 +67,12 @@ describe('--records', () => {
       .map(({ seconds }) => Number(seconds))
       .sort((a, b) => a - b);
     expect(times.length).toBeLessThan(rows.length);
-    expect(times.length / rows.length).toBeCloseTo(reported.get('availability.requests'), 9);
-    expect(times.reduce((a, b) => a + b) / times.length).toBeCloseTo(reported.get('latency.users.call.mean'), 9);
+    expect(times.length / rows.length).toBeCloseTo(reported['availability.requests'], 9);
+    expect(times.reduce((a, b) => a + b) / times.length).toBeCloseTo(reported['latency.users.call.mean'], 9);
     // A request that timed out counts as slower than all answers. A bucket of the histogram is 1.6 % wide.
     const timeouts = rows.filter(({ reason }) => reason === 'timeout').length;
-    const errorOf = (values: Map<string, number>, percent: number, ranked: number) =>
-      Math.abs(values.get(`latency.users.call.p${percent}`) / times[Math.ceil((percent / 100) * ranked) - 1] - 1);
+    const errorOf = (values: Record<string, number>, percent: number, ranked: number) =>
+      Math.abs(values[`latency.users.call.p${percent}`] / times[Math.ceil((percent / 100) * ranked) - 1] - 1);
     for (const percent of [50, 90, 99]) expect(errorOf(reported, percent, times.length)).toBeLessThan(0.016);
     for (const percent of [50, 90]) expect(errorOf(withTimeouts, percent, times.length + timeouts)).toBeLessThan(0.016);
   });
@@ -162,7 +162,9 @@ describe('--records', () => {
     expect(header).toBe('variant,seed,time,owner,metric,value');
     for (const line of lines) expect(line).toMatch(/^"[^=].*=1\+1, x",1,[\d.]+,web,picks,2$/);
     const { metrics, values } = json(cwd, 'a/comparison.json');
-    expect(2 * lines.length).toBe(values[1][0][metrics.findIndex(({ name }) => name === 'policies.web.picks')]);
+    expect(2 * lines.length).toBe(
+      values[1][0][metrics.findIndex(({ name }: { name: string }) => name === 'policies.web.picks')],
+    );
   });
 
   it('leaves only whole files after Ctrl-C', async () => {
@@ -217,7 +219,7 @@ describe('--records', () => {
     await expect(run(file, options)).rejects.toThrow(/needs a folder/);
     const { summary } = await run(file, { ...options, out: join(cwd, 'a') });
     expect(rowsOf(join(cwd, 'a'), 'requests').filter(({ client }) => client === 'users')).toHaveLength(
-      summary.availability.counts.attempted,
+      summary.availability.requests?.attempted ?? -1,
     );
   });
 });

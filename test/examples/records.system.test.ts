@@ -70,7 +70,7 @@ describe.skipIf(!hasPandas)(
       const cwd = temporaryFolder();
       fivenines(['compare', '-', '--records', '--out', 'failovers'], {
         cwd,
-        input: /```yaml\n([^`]*)```/.exec(page)[1],
+        input: /```yaml\n([^`]*)```/.exec(page)?.[1],
       });
       expect(spawnSync(PYTHON, ['-c', reading], { cwd, encoding: 'utf8' }).stdout).toMatch(/consensus=raft +10\b/);
       expect(spawnSync(PYTHON, ['-c', driving], { cwd: PROJECT, encoding: 'utf8' }).stdout).toContain("'isOver': True");

@@ -23,6 +23,11 @@ export interface WaitingTask {
   readonly priority: number;
   readonly demand: Resources;
   readonly submittedAt: Micros;
+  /**
+   * Its true runtime at nominal speed, unless it straggles. A real scheduler has only an estimate, which an algorithm can derive from
+   * this. Absent only in a test's own task.
+   */
+  readonly runtime?: Micros;
   /** Tasks of the same gang start together or not at all; −1 for none. */
   readonly gang: number;
   /** A machine that the task must not run on, because the original of this speculative copy runs there; −1 for none. */

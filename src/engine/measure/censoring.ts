@@ -28,13 +28,13 @@ const BACKLOG_SHARE = 0.05;
 
 /**
  * Adds the ages of in-flight messages or jobs to the times of the completed ones. A healthy stream always has some in flight, and they
- * are like the others. An item is censored if it has outlasted every completed one, or if it is part of a backlog of items that have
- * outlasted the median.
+ * are like the others. The items that have outlasted the median are censored if they are a backlog: they are many, or one has outlasted
+ * every completed item.
  */
 export function recordInFlight(completed: Histogram, ages: readonly number[]): void {
   const { count, max } = completed;
   const median = count === 0 ? 0 : completed.quantile(0.5);
   const late = ages.filter((age) => age > median);
-  const isBacklog = late.length > BACKLOG_SHARE * count;
-  for (const age of late) if (isBacklog || age > max) completed.recordCensored(age);
+  const isBacklog = late.length > BACKLOG_SHARE * count || late.some((age) => age > max);
+  if (isBacklog) for (const age of late) completed.recordCensored(age);
 }

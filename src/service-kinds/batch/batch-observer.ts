@@ -28,6 +28,12 @@ interface ObservedJob {
   readonly finished: Set<number>;
 }
 
+function longestOf(runtimes: readonly Micros[]): Micros {
+  let longest = 0;
+  for (const runtime of runtimes) longest = Math.max(longest, runtime);
+  return longest;
+}
+
 export function createBatchObserver(kernel: Kernel, trace: Trace, service: string): BatchObserver {
   const jobs = new Map<number, ObservedJob>();
   const running = new Map<number, { readonly attempt: TaskAttempt; readonly node: NodeId }>();
@@ -52,6 +58,7 @@ export function createBatchObserver(kernel: Kernel, trace: Trace, service: strin
     const observation = { kind: 'job', time: kernel.now, service, job, jobClass, user, tasks, change } as const;
     trace.publish({
       ...observation,
+      runtime: longestOf(runtimes),
       submittedAt,
       ...(startedAt === undefined ? {} : { startedAt }),
       ...(Number.isFinite(deadline) && { dueAt: submittedAt + deadline }),

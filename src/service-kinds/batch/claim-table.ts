@@ -147,6 +147,7 @@ export class ClaimTable {
       demand: [cores, memory],
       // A copy queues from now, so it does not overtake tasks that have waited longer.
       submittedAt: copy ? this.environment.now() : job.submittedAt,
+      runtime: job.of.runtimes[task.index],
       gang,
       avoid,
     };

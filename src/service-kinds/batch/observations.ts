@@ -22,6 +22,8 @@ export interface JobObservation extends OfService {
   readonly jobClass: string;
   readonly user: string;
   readonly tasks: number;
+  /** That of its longest task, at nominal speed. */
+  readonly runtime?: Micros;
   readonly change: 'submitted' | 'finished' | 'failed';
   readonly submittedAt: Micros;
   /** When its first task started; absent if none did. */

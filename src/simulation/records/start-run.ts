@@ -9,7 +9,7 @@ import { type RecordRows, type RowTakers, TABLE_NAMES, type TableName } from './
 /** By table. A table without rows is an empty list. */
 export type StepRows = { readonly [Table in TableName]: RecordRows[Table][] };
 
-export interface SteppedRun {
+export interface StartedRun {
   /** Seconds since the end of the warm-up. */
   readonly now: number;
   /** Whether the scenario's duration has passed. */
@@ -23,10 +23,15 @@ export interface SteppedRun {
   finish(): RunResult;
 }
 
+const shown = (value: unknown): string => (typeof value === 'number' ? String(value) : JSON.stringify(value));
+
 const emptyRows = (): StepRows => ({ requests: [], jobs: [], failovers: [], scaling: [], values: [] });
 
-/** Simulates the warm-up of the scenario, and returns its run at time 0. No time is skipped. */
-export function startRun(scenario: Scenario, seed: number): SteppedRun {
+/** Simulates the warm-up of the scenario, and returns its run at time 0. No time is skipped. Throws a TypeError for a wrong argument. */
+export function startRun(scenario: Scenario, seed: number): StartedRun {
+  if (typeof scenario?.duration !== 'number')
+    throw new TypeError('startRun takes a parsed scenario: startRun(parseScenario({ name, text }).scenario, 1)');
+  if (!Number.isSafeInteger(seed)) throw new TypeError(`startRun takes a whole number as its seed, not ${shown(seed)}`);
   let rows: StepRows | undefined = emptyRows();
   const takerOf = (table: TableName) => (row: never) => void rows?.[table].push(row);
   const options = {
@@ -60,7 +65,8 @@ export function startRun(scenario: Scenario, seed: number): SteppedRun {
     },
     advance(seconds) {
       const length = typeof seconds === 'number' ? Math.round(seconds * SECOND) : Number.NaN;
-      if (!(length >= 1)) throw new RangeError(`advance takes a number of seconds from 0.000001 on, not ${seconds}`);
+      if (!(length >= 1))
+        throw new RangeError(`advance takes a number of seconds from 0.000001 on, not ${shown(seconds)}`);
       const step = rows ?? emptyRows();
       advanceTo(Math.min(kernel.now + length, end));
       rows = emptyRows();

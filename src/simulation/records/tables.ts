@@ -41,6 +41,8 @@ export interface JobRow {
   readonly outcome: 'finished' | 'failed' | 'unfinished';
   /** Until its first task started. Absent if none did. */
   readonly wait: number | undefined;
+  /** That of its longest task, at nominal speed. */
+  readonly runtime: number;
   readonly tasks: number;
   readonly user: string;
   /** It has ended after its deadline. */

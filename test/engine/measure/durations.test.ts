@@ -20,6 +20,10 @@ describe('in-flight items beside completed ones of 1 to 100 s', () => {
     expect(withAges([40, 60, 60, 60, 60, 60, 60]).count).toBe(106);
   });
 
+  it('count from the median on if one has outlasted all completed ones', () => {
+    expect(withAges([40, 60, 60, 500]).count).toBe(103);
+  });
+
   it('make lower bounds of only the statistics that they could raise', () => {
     expect(censoredStatistics(withAges([100]))).toEqual([]);
     expect(censoredStatistics(withAges([500]))).toEqual(['mean', 'p999', 'max']);

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
+import { registerScheduling } from '../../../src/algorithms/scheduling/registry.ts';
 import { predictSize } from '../../../src/simulation/records/predict-size.ts';
 import { startRun } from '../../../src/simulation/records/start-run.ts';
 import { runText, scenarioOf } from '../run-text.ts';
@@ -44,6 +46,13 @@ describe('startRun', () => {
 
   it.each([0, -1, Number.NaN, 1e-9, '1s', undefined])('refuses a step of %s', (seconds) => {
     expect(() => startRun(scenarioOf(pool()), 1).advance(seconds as number)).toThrow(/number of seconds/);
+  });
+
+  it('refuses what is no parsed scenario or no seed', () => {
+    for (const wrong of ['mine.yaml', { duration: '1min' }, { scenario: scenarioOf(STORE) }, undefined])
+      expect(() => startRun(wrong as never, 1)).toThrow(/takes a parsed scenario/);
+    for (const wrong of [undefined, Number.NaN, 1.5, '1'])
+      expect(() => startRun(scenarioOf(STORE), wrong as never)).toThrow(/whole number/);
   });
 
   it('has a failover in the step in which it ends, and an unfinished one in the last', () => {
@@ -101,9 +110,33 @@ services: {grid: {kind: batch, scheduler: first-come-first-served}}
 jobs: {reports: {target: grid, arrivals: {constant: 1/s}, tasks: 1, runtime: 3s}}`);
     // Jobs arrive from 1 s on. One core finishes six of 3 s, and the n-th waits 2 s longer than the one before.
     const finished = jobs.filter(({ outcome }) => outcome === 'finished');
-    expect(jobs).toHaveLength(19);
+    expect(jobs.map(({ runtime }) => runtime)).toEqual(Array(19).fill(3));
     expect(finished.map(({ wait = 0 }) => Math.round(wait))).toEqual([0, 2, 4, 6, 8, 10]);
     expect(finished.map(({ seconds = 0 }) => Math.round(seconds))).toEqual([3, 5, 7, 9, 11, 13]);
+  });
+
+  it('have the runtimes that the scheduler sees', () => {
+    const seen: number[] = [];
+    registerScheduling({
+      ...bestFit,
+      name: 'sees-runtimes',
+      create(environment, options) {
+        const scheduler = bestFit.create(environment, options);
+        const submit = scheduler.submit.bind(scheduler);
+        scheduler.submit = (tasks) => {
+          seen.push(...tasks.map(({ runtime = 0 }) => runtime / 1e6));
+          submit(tasks);
+        };
+        return scheduler;
+      },
+    });
+    const { jobs } = rowsOf(`
+duration: 9.5s
+warmup: 0s
+services: {grid: {kind: batch, instances: 1, scheduler: sees-runtimes}}
+jobs: {reports: {target: grid, arrivals: {constant: 1/s}, tasks: 1, runtime: {exponential: 1s}}}`);
+    expect(new Set(seen).size).toBe(9);
+    expect(jobs.sort((a, b) => a.start - b.start).map(({ runtime }) => runtime)).toEqual(seen);
   });
 
   it('have the scaling by an operator', () => {

@@ -5,14 +5,14 @@
 
 import { csvField } from '../../../core/sanitize-text.ts';
 
-export type Cell = string | number | boolean | undefined;
+export type CsvCell = string | number | boolean | undefined;
 
 const COMMA = 44;
 const POINT = 46;
 const ZERO = 48;
 const NEWLINE = 10;
 const MILLION = 1_000_000;
-/** Of any number, with the comma after it. */
+/** Any number fits, with the comma after it. */
 const NUMBER_BYTES_MAX = 32;
 const FIRST_CAPACITY = 1 << 12;
 
@@ -30,7 +30,7 @@ export class CsvBytes {
     this.length += fields.length;
   }
 
-  add(cell: Cell): void {
+  add(cell: CsvCell): void {
     this.reserve(NUMBER_BYTES_MAX);
     if (typeof cell === 'string') this.addText(cell);
     else if (typeof cell === 'number') this.addNumber(cell);
@@ -94,7 +94,7 @@ export class CsvBytes {
     this.length += digits;
   }
 
-  private addAny(cell: Cell): void {
+  private addAny(cell: CsvCell): void {
     const field = csvField(cell);
     this.reserve(Buffer.byteLength(field) + 1);
     this.length += this.bytes.write(field, this.length);

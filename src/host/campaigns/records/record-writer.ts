@@ -7,7 +7,7 @@ import { formatBytes } from '../../../core/units/format-quantity.ts';
 import type { RowTakers, TableName } from '../../../simulation/records/tables.ts';
 import { makeFolder, temporaryName } from '../../files/write-file.ts';
 import { UsageError } from '../../process/usage-error.ts';
-import { type Cell, CsvBytes } from './csv-bytes.ts';
+import { CsvBytes, type CsvCell } from './csv-bytes.ts';
 
 export interface RecordsTask {
   readonly folder: string;
@@ -66,7 +66,7 @@ export class RecordWriter {
       task.tables.map((table) => {
         const file = new TableFile(join(task.folder, table, task.file));
         this.files.set(table, file);
-        return [table, (row: Record<string, Cell>) => this.add(file, row)];
+        return [table, (row: Record<string, CsvCell>) => this.add(file, row)];
       }),
     );
   }
@@ -84,7 +84,7 @@ export class RecordWriter {
     return tables;
   }
 
-  private add(file: TableFile, row: Record<string, Cell>): void {
+  private add(file: TableFile, row: Record<string, CsvCell>): void {
     const { csv } = file;
     if (file.rows++ === 0) {
       for (const column of ['variant', 'seed', ...Object.keys(row)]) csv.add(column);

@@ -13,7 +13,7 @@ interface OpenJob {
 }
 
 function rowOf(
-  { change, time, submittedAt, service, jobClass, tasks, user, late }: JobObservation,
+  { change, time, submittedAt, service, jobClass, tasks, user, late, runtime = 0 }: JobObservation,
   startedAt?: Micros,
 ): JobRow {
   const hasEnded = change !== 'submitted';
@@ -24,6 +24,7 @@ function rowOf(
     class: jobClass,
     outcome: hasEnded ? change : 'unfinished',
     wait: startedAt === undefined ? undefined : toSeconds(startedAt - submittedAt),
+    runtime: toSeconds(runtime),
     tasks,
     user,
     late: hasEnded ? late : undefined,
