@@ -10,6 +10,7 @@ import { affectedTests } from './test/affected-tests.ts';
  * something in. All others share their processes, since loading the modules anew takes longer than most tests.
  */
 const ALONE = [
+  'simulation/records/start-run',
   'cli/{exit,tell-journal}',
   'search/hunt/{run-plan,general-space}',
   'host/{plugins,campaigns/threads}/**/*',

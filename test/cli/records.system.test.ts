@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { run } from '../../src/index.ts';
 import { start, until } from './background.ts';
-import { fivenines, folderWith } from './fivenines.ts';
+import { fivenines, folderWith, PROJECT } from './fivenines.ts';
 
 const POOL = `
 duration: 20s
@@ -165,6 +165,27 @@ describe('--records', () => {
     expect(2 * lines.length).toBe(
       values[1][0][metrics.findIndex(({ name }: { name: string }) => name === 'policies.web.picks')],
     );
+  });
+
+  it('names the servers of a program', () => {
+    const example = join(PROJECT, 'examples/programs/raft');
+    const cwd = project();
+    const shorter = ['duration=5s', 'faults=[]', 'verify={}', 'expect=[]'].flatMap((value) => ['--set', value]);
+    const words = [
+      'run',
+      join(example, 'raft.yaml'),
+      '--plugin',
+      join(example, 'adapter.mjs'),
+      '--runs',
+      '1',
+      ...shorter,
+    ];
+    succeed([...words, '--records', '--out', 'a'], cwd);
+    // Without faults, one leader answers all.
+    const servers = rowsOf(join(cwd, 'a'), 'requests').flatMap(({ outcome, server }) =>
+      outcome === 'ok' ? server : [],
+    );
+    expect([...new Set(servers)]).toEqual([expect.stringMatching(/\d$/)]);
   });
 
   it('leaves only whole files after Ctrl-C', async () => {

@@ -159,6 +159,8 @@ export interface OperationOutcome {
   readonly value: Value;
   readonly reason?: FailureReason;
   readonly position?: { readonly index: number; readonly term: number };
+  /** For observers: the node that has answered. Only a library that ends the operation after `receive` has returned needs to name it. */
+  readonly server?: number;
 }
 
 /** Notified once when each operation begins and once when it ends. The caller waits for the second notification. */

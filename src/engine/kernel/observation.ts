@@ -164,6 +164,8 @@ export interface OperationObservation extends OfService {
   readonly attempts: number;
   /** The client does not learn of retries, so `attempts` is always 1. */
   readonly hidesAttempts?: true;
+  /** The node that has answered, if `Cluster.currentSender` does not show it. */
+  readonly server?: NodeId | undefined;
   /** At a pool: the CPU time that it needs at nominal speed. */
   readonly work?: Micros | undefined;
   /**

@@ -221,19 +221,20 @@ export class ProgramClient implements StoreClient {
   private succeed(operation: InFlight, result: HistoryValue | undefined): void {
     const { f, key, request, target } = operation;
     const { judge, spec, program } = this.world;
+    const server = spec.nodes[target];
     this.preferred = target;
     this.retrier.succeeded?.(operation.attempts);
     if (request.f === 'cas' && result === false) {
-      this.complete(operation, { type: 'fail', value: operation.value, reason: MISMATCH });
+      this.complete(operation, { type: 'fail', value: operation.value, reason: MISMATCH, server });
       return;
     }
-    if (f !== 'read') judge.acknowledged(spec.nodes[target]);
+    if (f !== 'read') judge.acknowledged(server);
     const value = f === 'read' ? ((result ?? null) as Value) : operation.value;
     if (f !== 'append') this.lastSeen.set(key, f === 'read' ? value : (request.value as Value));
     const isTranslated = program.adapter.translate !== undefined && request.f !== 'cas';
     const hasResult = f === 'read' || this.isTransactional || (isTranslated && result !== undefined);
     const recorded = hasResult ? (result ?? null) : argumentOf(request);
-    this.complete(operation, { type: 'ok', value }, recorded);
+    this.complete(operation, { type: 'ok', value, server }, recorded);
   }
 
   private complete(operation: InFlight, outcome: OperationOutcome, recorded = argumentOf(operation.request)): void {

@@ -204,7 +204,7 @@ function startLoad(
   };
 }
 
-type PublishedOutcome = Pick<OperationObservation, 'type' | 'value' | 'reason' | 'position'>;
+type PublishedOutcome = Pick<OperationObservation, 'type' | 'value' | 'reason' | 'position' | 'server'>;
 
 function observeOperations(
   kernel: Kernel,
@@ -219,7 +219,7 @@ function observeOperations(
   /** Field by field: copying records by spread took a third of a run's time. */
   const publish = (operation: StoreOperation, outcome: PublishedOutcome, start: Micros): void => {
     const { id, user, f, key, attempts, waited } = operation;
-    const { type, value, reason, position } = outcome;
+    const { type, value, reason, position, server } = outcome;
     trace.publish({
       kind: 'operation',
       time: kernel.now,
@@ -240,6 +240,7 @@ function observeOperations(
       reason,
       failure: reason === undefined || reason === 'cas-mismatch' ? undefined : evidence.of(operation, start, reason),
       position,
+      server,
     });
   };
   return {

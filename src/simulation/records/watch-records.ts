@@ -84,9 +84,10 @@ function watchRequests(simulation: Simulation, take: (row: RequestRow) => void):
   const inFlight = new InFlightRequests();
 
   /** A request that ends at once was refused by its own client, while that handled the reply to another one. */
-  const serverOf = ({ time, invokedAt }: OperationObservation): string | undefined => {
+  const serverOf = ({ time, invokedAt, server }: OperationObservation): string | undefined => {
     const sender = time > invokedAt ? cluster.currentSender() : undefined;
-    return sender === undefined ? undefined : scenario.topology.nodes[cluster.nodeOf(sender)].name;
+    const node = server ?? (sender === undefined ? undefined : cluster.nodeOf(sender));
+    return node === undefined ? undefined : scenario.topology.nodes[node].name;
   };
 
   const rowOf = (operation: OperationObservation): RequestRow => {

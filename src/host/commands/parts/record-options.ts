@@ -84,7 +84,8 @@ export function checkSizeOfRecords(
   if (bytes <= limit) return;
   const isClosed = variants.some(({ scenario }) => scenario.clients.some(({ kind }) => kind === 'closed'));
   const others = tables.filter((table) => table !== 'requests' && table !== 'jobs').join(',');
-  const size = `${isClosed ? 'up to' : 'about'} ${formatBytes(Number(bytes.toPrecision(2)))}`;
+  const unit = 1024 ** Math.floor(Math.log2(bytes) / 10);
+  const size = `${isClosed ? 'up to' : 'about'} ${formatBytes(Number((bytes / unit).toPrecision(2)) * unit)}`;
   throw new UsageError(
     `the records would take ${size}, and their limit is ${formatBytes(limit)}. ` +
       `Narrow them with --runs, --set duration=…${others && ` or --records-only ${others}`}, or allow them with --records-limit unlimited`,
