@@ -117,3 +117,10 @@ describe('a comparison by any percentile', () => {
     expect(stderr).toContain('is no percentile: expected p and a percentage above 0 and below 100');
   });
 });
+
+it('compare warns of a percentile beyond its sample', () => {
+  const flags = ['--vary', 'services.web.instances=1,2', '--set', 'duration=10s', '--metrics', 'p95,p99.999'];
+  const { stderr } = call('compare', queue(''), ...flags);
+  expect(stderr).toMatch(/call\.p99999 rests on [12],\d{3} values in a variant, but needs at least 100,000/);
+  expect(stderr).not.toContain('p95');
+});

@@ -33,8 +33,6 @@ interface Instrument {
   peak: number;
   readonly histogram?: Histogram;
   readonly windowed?: WindowedTimes;
-  /** The positive values that the histogram has counted as 0. */
-  underflows: number;
 }
 
 const METHODS = { counter: 'add', gauge: 'set', mean: 'record', histogram: 'record' } as const;
@@ -45,8 +43,8 @@ const TYPES = { sum: 'counter', mean: 'mean', quantiles: 'histogram' } as const;
 const declaredType = ({ measures, over }: DeclaredMetric): Instrument['type'] | undefined =>
   measures ? TYPES[measures] : over === 'quantiles' ? 'histogram' : undefined;
 
-/** Any continuous distribution has a few values near 0. With a larger share of them, the unit is too coarse. */
-const UNDERFLOW_SHARE_MAX = 0.01;
+/** Beside a value of this size, one below the histogram's range is less than a thousandth. Without one, the unit is too coarse. */
+const SMALLEST_SCALE = 1000 * HISTOGRAM_RANGE.least;
 
 const total = (values: Float64Array): number => values.reduce((all, each) => all + each, 0);
 
@@ -144,15 +142,14 @@ export class MetricMeter {
     } else {
       histogram.record(value);
       windowed?.record(now, value);
-      if (value > 0 && value < HISTOGRAM_RANGE.least) this.countUnderflow(name, instrument, histogram.count, value);
+      if (value > 0 && value < HISTOGRAM_RANGE.least) this.checkUnderflow(name, histogram, value);
     }
     this.watcher?.(this.owner, name, value);
   }
 
-  private countUnderflow(name: string, instrument: Instrument, count: number, value: number): void {
-    // So short a time is a rounding error, because the clock counts microseconds.
-    if (this.family.metrics[name].unit === 'seconds') return;
-    if (++instrument.underflows > UNDERFLOW_SHARE_MAX * count) this.refuseRange(name, value);
+  /** The histogram has counted the value as 0. So short a time is a rounding error, because the clock counts microseconds. */
+  private checkUnderflow(name: string, { max }: Histogram, value: number): void {
+    if (max < SMALLEST_SCALE && this.family.metrics[name].unit !== 'seconds') this.refuseRange(name, value);
   }
 
   private instrument(name: string, type: Instrument['type'], value: number): Instrument {
@@ -179,7 +176,6 @@ export class MetricMeter {
       type,
       sums: new Float64Array(windows),
       counts: type === 'mean' ? new Float64Array(windows) : undefined,
-      underflows: 0,
       level: 0,
       since: this.windows.start,
       peak: -Infinity,

@@ -123,7 +123,7 @@ export function columnFormat(
       : text;
   };
   const ends = (value: Interval, isDifference: boolean): string => {
-    if (value.openTail) return `(${number(value.openTail.low, value)} or more)`;
+    if (value.openTail) return `(${number(value.openTail.low, value)}${suffix} or more)`;
     if (value.ci95 === null || halfWidth(value) === 0) return '';
     const isWhole = unit === 'share' && value.mean === 1 && !isDifference;
     const like = isWhole ? { ...value, mean: value.ci95[0], ci95: null } : value;

@@ -162,7 +162,8 @@ export function verdictClause(
   const shared = new Set(led.map((each) => sharedChoice(comparison, possibleBest(each))));
   const [only] = shared;
   if (shared.size === 1 && only !== '') return `${only} gives ${best}${everywhere}`;
-  return `${has} ${best}, but that may be chance`;
+  const leads = verdictsOfChoice(comparison, standings, leaders[0]).filter(isLeading).length;
+  return `${has} ${best}${leads < led.length ? ` in ${leads} of ${standings.length} cases` : ''}, but that may be chance`;
 }
 
 /** The values of the leaders against their rivals: at both ends of a sweep of the condition, or else in the widest condition. */

@@ -1,5 +1,9 @@
 /** Adds to a comparison what its metrics do not show: failed variants, faults that touched nothing, and plug-ins that read the clock. */
 
+import { formatCount } from '../../core/units/format-quantity.ts';
+import { otherPercentilesAmong } from '../../engine/measure/combine/other-percentiles.ts';
+import { observationsIn } from '../../engine/measure/combine/run-times.ts';
+import { valuesNeededFor } from '../../engine/measure/percentiles.ts';
 import { isOwnMetric } from '../../engine/measure/policy-metrics.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { neverAnsweredWarnings } from '../never-answered.ts';
@@ -7,6 +11,7 @@ import { blindSafeguardsOf, pluginWarningsOf } from '../run-warnings.ts';
 import { faultNames, untouchedFaultWarnings } from '../untouched-faults.ts';
 import type { ComparedRun } from './assemble-comparison.ts';
 import type { Comparison } from './comparison.ts';
+import { timesOfRuns } from './pooling/variant-values.ts';
 import { hasSkipped } from './run-metrics.ts';
 
 /** A fault that touched something in one variant was used. One that only some variants have is judged by those. */
@@ -43,6 +48,22 @@ function leftOutBySkipping({ metrics }: Comparison, runs: readonly ComparedRun[]
     );
 }
 
+/** Such a percentile only repeats the largest or the smallest value. */
+const beyondTheirSamples = ({ metrics, variants }: Comparison, runs: readonly ComparedRun[]): string[] =>
+  otherPercentilesAmong(metrics.map(({ name }) => name)).flatMap(({ name, percentile, times }) => {
+    const sizes = variants.flatMap((_, variant) => {
+      const own = timesOfRuns(
+        runs.filter((run) => run.variant === variant),
+        times,
+      );
+      return own?.reduce((sum, run) => sum + (run ? observationsIn(run) : 0), 0) || [];
+    });
+    const size = Math.min(...sizes);
+    const needed = valuesNeededFor(percentile);
+    if (size >= needed) return [];
+    return `${name} rests on ${formatCount(size)} values in a variant, but needs at least ${formatCount(needed)}: use more runs or a longer duration`;
+  });
+
 /** `failures` and `scenarios`: by variant. */
 export function withRunNotes(
   comparison: Comparison,
@@ -63,6 +84,7 @@ export function withRunNotes(
     ...untouchedInVariants(comparison, ordered, scenarios),
     ...blindInVariants(comparison, ordered),
     ...leftOutBySkipping(comparison, ordered),
+    ...beyondTheirSamples(comparison, ordered),
   ];
   const neverAnswered = variants.flatMap((variant) =>
     variant.neverAnswered ? `${variant.name}: ${variant.neverAnswered}` : [],

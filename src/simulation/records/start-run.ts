@@ -43,9 +43,10 @@ export function startRun(scenario: Scenario, seed: number): StartedRun {
   const { kernel, end } = simulation;
   let stop = nextStop(run);
   let result: RunResult | undefined;
+  let failure: { readonly error: unknown } | undefined;
 
   /** The observers look only at the stops of an uninterrupted run, so that the steps cannot change what they measure. */
-  function advanceTo(time: Micros): void {
+  function simulateUntil(time: Micros): void {
     while (kernel.now < time) {
       driver.advance(Math.min(stop, time), Number.POSITIVE_INFINITY);
       if (kernel.now < stop) break;
@@ -54,6 +55,17 @@ export function startRun(scenario: Scenario, seed: number): StartedRun {
     }
     if (kernel.now >= end) result ??= endRun(run, progress, options);
     else records?.addFailovers(observer.endedFailovers());
+  }
+
+  /** An error leaves an event half handled, so the run cannot go on. */
+  function advanceTo(time: Micros): void {
+    if (failure !== undefined) throw failure.error;
+    try {
+      simulateUntil(time);
+    } catch (error) {
+      failure = { error };
+      throw error;
+    }
   }
 
   return {

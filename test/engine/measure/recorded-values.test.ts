@@ -57,10 +57,9 @@ describe('quantiles of an algorithm', () => {
     expect(() => algorithmWith({ measures: 'quantiles', unit: 'number' }).record(value)).toThrow(message);
   });
 
-  it('count a rare value near 0 as 0', () => {
+  it('count values near 0 as 0 beside larger ones, as those of an average that decays', () => {
     const { record, results } = algorithmWith({ measures: 'quantiles', unit: 'number' });
-    for (let i = 0; i < 199; i++) record(1);
-    record(1e-9);
-    expect((results().found as HistogramData).buckets[0]).toEqual([1, 0, 0]);
+    for (const value of [1, 1e-9, 1e-18]) record(value);
+    expect((results().found as HistogramData).buckets[0]).toEqual([2, 0, 0]);
   });
 });

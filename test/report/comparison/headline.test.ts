@@ -318,3 +318,13 @@ describe('requirements and harms', () => {
     expect(table(rows({}))).not.toMatch(/Availability|Cost/);
   });
 });
+
+it('does not claim a case for a leader in which its rival leads', () => {
+  const noisy = (mean: number) => [-2, 2, -1, 1, -3, 3, 0, 0].map((offset) => mean + offset);
+  const rows = [noisy(10), noisy(10), noisy(10.1), noisy(10.1).reverse(), noisy(10.1).reverse(), noisy(10).reverse()];
+  const axes = [
+    { ...BALANCER, values: ['random', 'maglev'] },
+    { ...RATE, values: ['1/s', '2/s', '3/s'] },
+  ];
+  expect(claim(rows, { axes })).toBe(`Random has ${LOWEST} in 2 of 3 cases, but that may be chance`);
+});

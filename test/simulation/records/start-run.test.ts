@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { registerAutoscaling } from '../../../src/algorithms/autoscaling/registry.ts';
 import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
 import { registerScheduling } from '../../../src/algorithms/scheduling/registry.ts';
 import { predictSize } from '../../../src/simulation/records/predict-size.ts';
@@ -53,6 +54,16 @@ describe('startRun', () => {
       expect(() => startRun(wrong as never, 1)).toThrow(/takes a parsed scenario/);
     for (const wrong of [undefined, Number.NaN, 1.5, '1'])
       expect(() => startRun(scenarioOf(STORE), wrong as never)).toThrow(/whole number/);
+  });
+
+  it('stays ended after an error of an algorithm', () => {
+    let decisions = 0;
+    const decide = () => ({ replicas: decisions++ === 0 ? 9 : 2, reason: 'test' });
+    registerAutoscaling({ name: 'too-many', summary: 'test', source: 'test', options: {}, create: () => ({ decide }) });
+    const text = pool(', autoscaler: too-many, scaling: {max: 2, every: 1s}').replace('warmup: 1s', 'warmup: 0s');
+    const run = startRun(scenarioOf(text), 1);
+    expect(() => run.advance(5)).toThrow(/9/);
+    expect(() => run.finish()).toThrow(/9/);
   });
 
   it('has a failover in the step in which it ends, and an unfinished one in the last', () => {

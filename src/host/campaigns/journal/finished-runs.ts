@@ -113,10 +113,12 @@ export interface Simulator extends Build {
  */
 export function scenarioKeys(scenarios: readonly Scenario[], simulator: Simulator): string[] {
   const around = describeSimulator(simulator);
-  return scenarios.map((scenario) => {
+  const aroundWhole = describeSimulator({ ...simulator, skip: false });
+  return scenarios.map(({ wholeRunsFor, ...scenario }) => {
     // What is said about the runs, and how many there are, changes none of them.
     const { name, description, sha256, runs, seed, expect, compare, assumed, leftOut, ...simulated } = scenario;
-    return digestOf([around, simulated]);
+    // A whole run is the same, whatever it is needed for.
+    return digestOf([wholeRunsFor === undefined ? around : aroundWhole, simulated]);
   });
 }
 

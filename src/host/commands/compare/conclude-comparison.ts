@@ -51,7 +51,8 @@ export function conclude(call: CompareCall, ran: RanComparison, prefix = ''): Ex
     return EXIT.interrupted;
   }
   const missing = metrics.filter(({ asked }, metric) => asked && variants.every(({ means }) => means[metric] === null));
-  if (missing.length > 0)
+  // A variant that failed may have been the only one with that metric.
+  if (missing.length > 0 && failed.length === 0)
     throw new UsageError(
       missing.map(({ name }) => `${prefix}${name} was measured in no run of any variant`).join('\n'),
     );

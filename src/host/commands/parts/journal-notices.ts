@@ -27,7 +27,7 @@ export function reportJournaledRuns(finished: Finished, build: Build, resume: bo
   if (resume && own.runs === 0 && others.runs > 0) {
     say(
       `--resume: none of the ${formatCount(others.runs)} finished runs in ${file} can be reused. They belong to another scenario, ` +
-        'or to other --set or --plugin options; they are kept, and all runs are simulated again',
+        'or to other --set or --plugin options, or skip time differently; they are kept, and all runs are simulated again',
     );
   }
   if (resume) return;

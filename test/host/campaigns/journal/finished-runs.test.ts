@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { scenarioKeys } from '../../../../src/host/campaigns/journal/finished-runs.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import { SMALL } from '../../../cli/fivenines.ts';
+import { scenarioOf } from '../../../simulation/run-text.ts';
 
 const keyOf = (text: string, version = '1', plugins: readonly string[] = [], engine = 'e'): string => {
   const parsed = parseScenario({ name: 'a.yaml', text, sha256: String(text.length) });
@@ -27,6 +28,15 @@ describe('what a run is known by', () => {
     ['a limit, from a million to none', SMALL.replace('nodes: 3', 'nodes: 4')],
   ])('changes with %s', (_, text) => {
     expect(keyOf(text)).not.toBe(keyOf(SMALL));
+  });
+
+  it('is that of --no-skip for a whole run, whatever needs it', () => {
+    const scenario = scenarioOf(SMALL);
+    const simulator = { version: '1', engine: 'e', plugins: [] };
+    const whole = ['policies.web.a', 'policies.web.b'].map((wholeRunsFor) => ({ ...scenario, wholeRunsFor }));
+    const [key] = scenarioKeys([scenario], { ...simulator, skip: false });
+    expect(scenarioKeys(whole, { ...simulator, skip: true })).toEqual([key, key]);
+    expect(key).not.toBe(keyOf(SMALL));
   });
 
   it('changes with the version, with the engine, and with what a plug-in says', () => {
