@@ -1,8 +1,8 @@
-/** Years of stores, autoscalers and closed loops at over 1,000 requests a second, with one rare fault as in `real-rates.ts`. */
+/** Years of stores, autoscalers, closed loops and caches at over 1,000 requests a second, with one rare fault as in `real-rates.ts`. */
 
 import { type Pattern, pool, type RealRateScenario, yearWithOneFault } from './real-rates.ts';
 
-export const BUSY_KINDS = { first: 241, count: 15 };
+export const BUSY_KINDS = { first: 241, count: 18 };
 const RATES = [1200, 2400, 5000];
 const FAULT_SECONDS = 10;
 const ZONES = { zones: ['a', 'b', 'c'] };
@@ -53,6 +53,24 @@ const PATTERNS: Readonly<Record<string, (turn: number, rate: number) => Pattern>
     services: { api: pool(6, turn === 1 ? 0.6 : 0.2, rate) },
     users: { concurrency: THINK_SECONDS * rate, think: { exponential: `${THINK_SECONDS}s` } },
     fault: { crash: turn === 1 ? 'zone a' : 'api-1' },
+  }),
+  // A quarter of the lookups miss. With two servers cold, the origin is overloaded.
+  'expiring cache': (turn, rate) => ({
+    topology: ZONES,
+    services: {
+      api: {
+        kind: 'cache',
+        instances: 3,
+        origin: 'db',
+        capacity: 10 * rate,
+        ttl: '30s',
+        healthChecks: { every: '2s' },
+      },
+      db: pool(3, turn === 1 ? 1.5 : 0.5, rate),
+    },
+    client: { keys: { uniform: 10 * rate } },
+    fault: { crash: ['api-1', 'api-1, api-2', 'nodes of db'][turn] },
+    tailSeconds: 70,
   }),
 };
 

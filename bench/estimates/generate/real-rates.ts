@@ -44,6 +44,8 @@ export interface Pattern {
   readonly fault: Mapping;
   /** Default: 5s. */
   readonly warmup?: string;
+  /** How long a run of the reference goes on after the fault. Default: as long as the fault. */
+  readonly tailSeconds?: number;
 }
 
 /** `load`: the utilization of what takes over the load during the incident. Requests go to `api`. */
@@ -100,7 +102,7 @@ export function yearWithOneFault(
   number: number,
   title: string,
   rate: number,
-  { topology = { zones: ['a', 'b'] }, services, client, users, fault, warmup = '5s' }: Pattern,
+  { topology = { zones: ['a', 'b'] }, services, client, users, fault, warmup = '5s', tailSeconds }: Pattern,
   faultSeconds: number,
 ): RealRateScenario {
   const name = `${number}: ${title}`;
@@ -117,7 +119,7 @@ export function yearWithOneFault(
   const length = Math.min(RUNS.max, Math.max(RUNS.min, Math.round(RUNS.rate / rate)));
   const incidents = Array.from({ length }, (_, i) => {
     const at = 1 + (2 * (i + 0.5)) / length;
-    return { ...withFault({ at: seconds(at) }), duration: seconds(at + 2 * faultSeconds) };
+    return { ...withFault({ at: seconds(at) }), duration: seconds(at + faultSeconds + (tailSeconds ?? faultSeconds)) };
   });
   const year = withFault({ every: { exponential: seconds(SCALE.gapSeconds) } });
   return { number, name, scale: { ...SCALE, faultSeconds, requestSeconds: 1 / rate }, year, incidents };

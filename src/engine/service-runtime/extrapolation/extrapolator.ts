@@ -34,8 +34,11 @@ export interface ExtrapolatorContext {
   /**
    * Whether only the losses of this run are of interest, its last disturbance has begun, and thousands of requests have since been answered,
    * without `misses` making them slow. A state that only improves may then be extrapolated as it is.
+   *
+   * With a finite `period`, the state improves in waves of that period, each with less load than the first. One wave must then have been far
+   * from every limit. Further disturbances may follow, so the service has to advance its state over extrapolated time.
    */
-  isPastLosses(): boolean;
+  isPastLosses(period: Micros): boolean;
   /** A cache must log here how long its misses wait for the origin. Present only in a sample whose objective has a latency. */
   readonly misses?: WaitLog | undefined;
   /** Ends the present segment, because the answer of `isIdle` or `needsRequests` has changed without an observation. */

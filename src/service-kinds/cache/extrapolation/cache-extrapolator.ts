@@ -1,6 +1,6 @@
 /** Adds a pool's cache to the pool's part in the statistical fast-forward. Its counts follow those of the pool in each tally. */
 import { cachePolicies } from '../../../algorithms/caching/registry.ts';
-import { HOUR, toSeconds } from '../../../core/time.ts';
+import { HOUR, type Micros, toSeconds } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../../../engine/service-runtime/extrapolation/extrapolator.ts';
 import { fastForwardMessages } from '../../../engine/service-runtime/extrapolation/messages.ts';
@@ -28,6 +28,18 @@ function haveDifferentTraffic({ clients }: SystemSpec): boolean {
   const users = clients.filter(({ kind }) => kind !== 'probe');
   return new Set(users.map(({ keys, writeShare = 0 }) => JSON.stringify([keys, writeShare]))).size > 1;
 }
+
+/** The first wave of misses is below 70 % of every limit. With this much more load, a smaller wave stays below 90 %. */
+const GROWTH_MAX = 0.25;
+
+/** Whether the load can grow by more than that within two TTLs. A reduced sample has no other changing load than a daily curve. */
+const outgrowsWaves = ({ clients }: SystemSpec, ttl: Micros): boolean =>
+  clients.some((client) => {
+    if (client.kind !== 'open' || client.arrivals.kind !== 'diurnal') return false;
+    const { low, high, period } = client.arrivals;
+    const steepest = (Math.PI * (high - low)) / period;
+    return steepest * 2 * ttl > GROWTH_MAX * low;
+  });
 
 const isAutoscaled = (spec: BaseSpec): boolean => 'scaling' in spec && spec.scaling !== undefined;
 
@@ -84,16 +96,24 @@ export function withCache(
   let readRate = 0;
   const hasAlerts = (system.monitoring?.alerts.length ?? 0) > 0;
   const isWatched = hasAlerts || system.services.some(isAutoscaled);
+  const expires = Number.isFinite(cache.spec.ttl);
   // A cache that warms up misses less and less, so its present state loses at least as much as any later one. A TTL adds waves of misses.
+  // None is larger than the first, in which all keys that were lost are missing at once.
   const mayStayCold =
     isSample &&
-    cache.spec.ttl === Infinity &&
+    !(expires && (isElastic || outgrowsWaves(system, cache.spec.ttl))) &&
     !hasAlerts &&
     !system.services.some((spec) => consumersOf(spec, system.services).length > 0) &&
     !servicesBehind(cache.pool.spec, system).some(isAutoscaled);
+  // The replay of extrapolated time knows only the faults that take nodes down.
+  const isWarmEnough = (): boolean =>
+    mayStayCold && isPastLosses(cache.spec.ttl) && (!expires || actingFaults() === '');
   return {
     ...inner,
-    ...(mayStayCold && { regime: (exact) => inner.regime(exact) + steadiness.warmUp() }),
+    ...(mayStayCold && {
+      regime: (exact) => inner.regime(exact) + steadiness.warmUp(),
+      nextChange: () => Math.min(inner.nextChange?.() ?? Infinity, steadiness.stage?.end ?? Infinity),
+    }),
     ...(newServers && {
       regime: (exact) => `${inner.regime(exact)} ${newServers.regime()}`,
       nextChange: () => Math.min(inner.nextChange?.() ?? Infinity, newServers.nextChange),
@@ -105,7 +125,7 @@ export function withCache(
       }
       if (steadiness.hasLastingStaleness && !isSample) return fastForwardMessages.staleForEver(name);
       // A cache that loses no request need not settle after its start. Autoscalers and alerts would follow the misses, though.
-      return inner.needsRequests() ?? steadiness.obstacle(!isWatched && isLossFree(), mayStayCold && isPastLosses());
+      return inner.needsRequests() ?? steadiness.obstacle(!isWatched && isLossFree(), isWarmEnough());
     },
     sampleSize: () => Math.max(inner.sampleSize?.() ?? 0, steadiness.sampleSize(readRate)),
     pressure: (tally, seconds) => inner.pressure({ ...tally, counts: ofPool(tally.counts) }, seconds),

@@ -16,6 +16,9 @@ const REFILLED = 0.999;
 /** Keys that were filled together expire in waves, so a sample covers this many TTLs, or as many stages of a new server. */
 export const TTLS_PER_SAMPLE = 4;
 
+/** The length of the first `stage`. Each further one is twice as long. */
+const FIRST_STAGE: Micros = MINUTE;
+
 export class CacheSteadiness {
   verdict: ReturnType<Settling['verdict']>;
   /** Stale entries that never expire pile up, so their share has no steady state. They lose no request. */
@@ -24,6 +27,11 @@ export class CacheSteadiness {
   needsOneTurnover = false;
   /** All keys fit, and none expires. The fast-forward sets this. */
   keepsAllKeys = false;
+  /**
+   * Present while a cache with a TTL warms up in extrapolated time, which is replayed. Each stage has a sample of its own, so the calls to
+   * the origin follow the contents. `end` is in simulated time.
+   */
+  stage: { readonly length: Micros; readonly end: Micros } | undefined;
   private readonly cache: PoolCache;
   /** Created at the first question after a change, which may have started or stopped many servers. */
   private settling: { readonly test: Settling; readonly since: Micros } | undefined;
@@ -43,6 +51,7 @@ export class CacheSteadiness {
     this.disturbances++;
     this.verdict = undefined;
     this.settling = undefined;
+    this.stage = undefined;
   }
 
   /** The server has stopped, which changes little for the others. */
@@ -77,8 +86,9 @@ export class CacheSteadiness {
     return this.keepsAllKeys && this.verdict === 'contents' && keys.evictions === 0 && lookups >= BLOCK_MIN;
   }
 
-  /** Differs after each disturbance until the cache has settled, and is then empty. */
+  /** Differs after each disturbance and in each stage until the cache has settled, and is then empty. */
   warmUp(): string {
+    if (Number.isFinite(this.cache.spec.ttl)) return this.stage ? ` warming until ${this.stage.end}` : '';
     return this.disturbances > 0 && this.verdict === undefined ? ` warming ${this.disturbances}` : '';
   }
 
@@ -96,8 +106,21 @@ export class CacheSteadiness {
     // The requests so far may have had misses that a complete cache has not.
     if (this.keepsAllKeys && !wasSettled && this.verdict !== undefined) return fastForwardMessages.warmingCache(name);
     const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
-    const isNearEnough = this.disturbances > 0 ? isWarmEnough && test.lookups >= BLOCK_MIN : trustsStart;
-    return this.verdict !== undefined || isUnused || isNearEnough ? undefined : fastForwardMessages.warmingCache(name);
+    if (this.verdict !== undefined || !isWarmEnough) this.stage = undefined;
+    if (this.verdict !== undefined || isUnused) return undefined;
+    const isNearEnough =
+      this.disturbances > 0 ? isWarmEnough && test.lookups >= BLOCK_MIN && !this.beginsStage() : trustsStart;
+    return isNearEnough ? undefined : fastForwardMessages.warmingCache(name);
+  }
+
+  /** Begins the next stage if it is due, and returns whether it has. */
+  private beginsStage(): boolean {
+    const { spec, world } = this.cache;
+    const now = world.simulatedNow();
+    if (spec.ttl === Number.POSITIVE_INFINITY || now < (this.stage?.end ?? now)) return false;
+    const length = this.stage ? 2 * this.stage.length : FIRST_STAGE;
+    this.stage = { length, end: now + length };
+    return true;
   }
 
   /** Expired entries cause as many calls as missing ones, so only their number shows whether a cache has them back. */

@@ -3,7 +3,7 @@
  *
  * Entries expire by *cache time*. It stands still while time is extrapolated, because a steady cache looks the same before and after
  * such a gap. It runs ahead while traffic is replayed (`replay-traffic.ts`): before the first request, and after a gap in which the load
- * has changed.
+ * has changed or a cache was warming up.
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
@@ -48,6 +48,8 @@ export class CacheWorld {
   }
 
   readonly now = (): Micros => this.context.kernel.now + this.offset;
+
+  readonly simulatedNow = (): Micros => this.context.kernel.now;
 
   readonly newLease = (): number => ++this.leases;
 

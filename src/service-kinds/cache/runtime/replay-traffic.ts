@@ -10,6 +10,7 @@ import { createDistribution } from '../../../core/distributions/create-distribut
 import { hashSaltOf } from '../../../core/random/hash-salt.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
+import type { NodeId } from '../../../engine/kernel/observation.ts';
 import { type AccessSpec, permissionsOf } from '../../../engine/service-runtime/access/access-spec.ts';
 import {
   type CallEntry,
@@ -200,7 +201,7 @@ export class TrafficReplay {
 
   /**
    * Replays the end of a gap at the present load, unless the load and the servers are those at which the gap began, or the contents do not
-   * depend on the load. If a client may be cut off, the caches settle under simulated requests instead.
+   * depend on the load. The gap of a `CacheSteadiness.stage` is always replayed. If a client may be cut off, the caches settle under simulated requests instead.
    */
   bridge(from: Micros, length: Micros): void {
     const hasChanged = this.clients.some(({ spec }) => {
@@ -210,7 +211,8 @@ export class TrafficReplay {
     });
     const caches = [...this.world.caches.values()];
     const elastic = caches.flatMap(({ newServers }) => newServers ?? []);
-    if (!hasChanged && elastic.every(({ changedAt, warmUp }) => changedAt + warmUp <= from)) return;
+    const isInStage = caches.some(({ steadiness }) => steadiness.stage !== undefined);
+    if (!hasChanged && !isInStage && elastic.every(({ changedAt, warmUp }) => changedAt + warmUp <= from)) return;
     if (this.world.mayCutOffKeys()) {
       for (const { steadiness } of caches) steadiness.disturb();
       return;
@@ -339,7 +341,9 @@ export class TrafficReplay {
     const version = this.call(caller, origin, cache.pool.servers[server].zone, key, isWrite, sent);
     if (version === undefined) return undefined;
     // The replay begins abruptly. Without random ages, the entries that it fills first would expire in waves ever after.
-    const isFirstFill = period.length > 2 * ttl && this.world.now() < period.start + ttl;
+    // The waves of a stage are real.
+    const isFirstFill =
+      cache.steadiness.stage === undefined && period.length > 2 * ttl && this.world.now() < period.start + ttl;
     if (!isWrite || writes === 'through') node?.put(key, version, isFirstFill ? ttl * (1 - this.random()) : ttl);
     else if (writes === 'invalidate') node?.invalidate(key);
     return version;
@@ -359,10 +363,14 @@ export class TrafficReplay {
     const { cluster } = this.context;
     const { balancer: name, options } = pool.spec.routing;
     const algorithm = balancingAlgorithms.get(name);
+    const hasJoined = (node: NodeId, server: number): boolean => {
+      if (cache?.newServers !== undefined) return cache.newServers.since(node) < this.partEnd;
+      // The start of a server ends a gap, so the traffic of that gap must not warm it.
+      const held = cache?.servers[server];
+      return held === undefined || held.isEstablished || held.node.lookups > 0;
+    };
     const servers = pool.servers.flatMap(({ node }, server) =>
-      pool.listed(server) && cluster.isRunning(node) && (cache?.newServers?.since(node) ?? -Infinity) < this.partEnd
-        ? server
-        : [],
+      pool.listed(server) && cluster.isRunning(node) && hasJoined(node, server) ? server : [],
     );
     if (servers.length <= 1) return () => servers[0] ?? NO_SERVER;
     if (algorithm === undefined || (algorithm.hashesKey !== true && options.over === undefined))

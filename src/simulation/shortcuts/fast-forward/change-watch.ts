@@ -155,9 +155,13 @@ export class ChangeWatch {
   }
 
   /** See `ExtrapolatorContext.isPastLosses`. */
-  isPastLosses(): boolean {
+  isPastLosses(period: Micros): boolean {
     const { now } = this.simulation.kernel;
-    if (!this.focus?.isClean || !this.focus.calm?.some(({ from, to }) => from <= now && now < to)) return false;
+    const calm = this.focus?.calm?.find(({ from, to }) => from <= now && now < to);
+    if (!this.focus?.isClean || calm === undefined) return false;
+    // A later incident can lower a limit, so the waves of earlier ones have to meet it once.
+    const areWavesKnown = this.focus.isReduced === true && (calm.isFirst || now >= calm.from + period);
+    if (!(Number.isFinite(period) ? areWavesKnown : calm.isLast)) return false;
     return this.counts().requests - this.fastSince.requests >= SAMPLE_MIN;
   }
 

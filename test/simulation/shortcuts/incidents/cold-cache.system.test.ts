@@ -46,7 +46,7 @@ describe('a sample whose cache is still warming up', () => {
 
   it.each([
     ['misses are too slow for the objective', { objective: '99% within 100ms', origin: { latency: '200ms' } }],
-    ['its entries will expire in waves', { cache: { ttl: '5min' } }],
+    ['its entries will expire in waves, and it has the full load', { cache: { ttl: '5min' } }],
   ])('goes on if %s', (_, settings) => {
     const { short, settled } = samplesOf(settings);
     expect(short.hasWaited).toBeUndefined();

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import type { PoolSpec } from '../../../../src/service-kinds/pool/pool.ts';
-import { runSample, type SampleTask } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
+import {
+  runSample,
+  type SampleTask,
+  waiting,
+} from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { episodeTask } from '../../../../src/simulation/shortcuts/incidents/sample/sample-task.ts';
 import { breadth } from '../../../full.ts';
 import { CRASH, samplerOf, samplesIn, system } from './estimated.ts';
@@ -79,8 +83,8 @@ describe('a sample of a busy system', () => {
       }),
     );
     // The crash and the repair take two TTLs each.
-    expect(requestsOf(task)).toBeGreaterThan(2 * 120 * 50);
-    expect(requestsOf(task)).toBeLessThan(3 * 120 * 50);
+    expect(requestsOf(waiting(task))).toBeGreaterThan(2 * 120 * 50);
+    expect(requestsOf(waiting(task))).toBeLessThan(3 * 120 * 50);
   });
 });
 

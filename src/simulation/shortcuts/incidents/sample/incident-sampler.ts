@@ -21,7 +21,7 @@ import { fullLoadKey, type SampleSizes } from './allocate.ts';
 import { placePhases } from './chain.ts';
 import { type DrawnSample, drawCandidates, drawSteady } from './draw-sample.ts';
 import { historyOf } from './history.ts';
-import { type Failing, loadShareOf, reducibleShare, whyFullLoad } from './reduce-load.ts';
+import { type CallRates, type Failing, loadShareOf, reducibleShare, whyFullLoad } from './reduce-load.ts';
 import {
   SAMPLE_EVENTS_LIMIT,
   type SampleAnswer,
@@ -201,18 +201,26 @@ export class IncidentSampler {
   }
 
   private isOnTrial({ drawn, task }: FinishedSample): boolean {
-    return task.loadShare < 1 && loadShareOf(this.scenario, drawn.disturbances, this.failing()) === 1;
+    return task.loadShare < 1 && loadShareOf(this.scenario, drawn.disturbances, this.failing(), this.callRates()) === 1;
   }
 
   private whyFull({ key }: StratumLabel, samples: readonly FinishedSample[]): string | undefined {
     const limit = this.needFullLoad.get(key);
     if (limit !== undefined) return fullLoad.nearLimit(limit);
     const full = samples.find(({ task }) => task.loadShare === 1);
-    return full && whyFullLoad(this.scenario, full.drawn.disturbances, this.failing());
+    return full && whyFullLoad(this.scenario, full.drawn.disturbances, this.failing(), this.callRates());
   }
 
   private failing(): Failing {
     return this.pilot.some(({ outages }) => outages?.failedAttempts !== 0) ? 'all' : 'involved';
+  }
+
+  private callRates(): CallRates {
+    const { scenario, pilot } = this;
+    if (pilot.length === 0 || !hasCaches(scenario)) return {};
+    return Object.fromEntries(
+      scenario.services.map(({ name }) => [name, meanOf(pilot, ({ calls }) => calls[name] ?? 0)]),
+    );
   }
 
   /** From the first samples of steady time, and these by the key of their stratum. */
@@ -386,7 +394,7 @@ export class IncidentSampler {
 
   private loadOf(drawn: DrawnSample, failing = this.failing()): EpisodeLoad {
     const { scenario, pilot } = this;
-    const loadShare = loadShareOf(scenario, drawn.disturbances, failing);
+    const loadShare = loadShareOf(scenario, drawn.disturbances, failing, this.callRates());
     // A cache that has not settled after the boot loses no request, but may make too many or too few slow.
     const isClean = pilot.every((outcome) => outcome.isClean) && !(hasCaches(scenario) && mayHaveSlowMisses(pilot));
     const background = meanOf(pilot, ({ outages }) => outages?.failedAttempts ?? 0);

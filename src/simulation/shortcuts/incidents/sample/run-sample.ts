@@ -12,7 +12,9 @@ import type { Scenario } from '../../../../scenario/scenario.ts';
 import { type DefaultsEvidence, defaultsEvidenceOf } from '../../../defaults/evidence.ts';
 import { runScenario } from '../../../run-scenario.ts';
 import { type FaultEvidence, faultNames } from '../../../untouched-faults.ts';
+import type { CalmPeriod } from '../../fast-forward/fast-forward.ts';
 import type { OutageHints } from '../../fast-forward/partial-outages.ts';
+import type { CallRates } from './reduce-load.ts';
 import type { Amounts } from './sample-amounts.ts';
 import { type MeasuredSample, type SampleMeter, timesOf, watchSample } from './sample-meter.ts';
 import { type SampleLoad, Snapshots } from './snapshots.ts';
@@ -32,7 +34,7 @@ export interface SampleTask {
   readonly requests: number;
   readonly standsFor?: number;
   readonly isClean?: boolean;
-  readonly calm?: readonly TimeWindow[];
+  readonly calm?: readonly CalmPeriod[];
   readonly bootsIdle?: boolean;
   readonly hints?: OutageHints;
   /** The services that its disturbances act on. Absent in a sample of steady time, and in one of the start of the run. */
@@ -84,6 +86,8 @@ export interface SampleOutcome extends FaultEvidence {
   /** False if the system did not recover. For steady time: if it collapsed, or a backlog grew. */
   readonly hasReturned: boolean;
   readonly levels: UsualLevels;
+  /** In `window`. */
+  readonly calls: CallRates;
   /** The repair actions that began. */
   readonly repairs: number;
   readonly latency: Readonly<Record<string, HistogramData>>;
@@ -229,7 +233,13 @@ function attempt(task: SampleTask, eventsMax = Infinity, keepsOverview = false):
       standsFor: task.standsFor,
       bootsIdle: task.bootsIdle,
       isRough,
-      focus: { from: timesOf(task).from, isClean: task.isClean === true, calm: task.calm, hints: task.hints },
+      focus: {
+        from: timesOf(task).from,
+        isClean: task.isClean === true,
+        calm: task.calm,
+        isReduced: task.loadShare < 1,
+        hints: task.hints,
+      },
     },
     inspector: {
       get nextLook() {

@@ -7,7 +7,7 @@ import { kindOf } from '../../../../engine/service-runtime/registry.ts';
 import { sumOf } from '../sums.ts';
 import type { SampleOutcome, SampleTask } from './run-sample.ts';
 import { amountsOf, downIn, lostOf } from './sample-amounts.ts';
-import { loadBetween, type SampleLoad, type Snapshots } from './snapshots.ts';
+import { callRatesBetween, loadBetween, type SampleLoad, type Snapshots } from './snapshots.ts';
 import { type Activity, type ObservedPeriod, ratiosIn, recoveredAt, watchActivity } from './watch-recovery.ts';
 import { type TimeWindow, type WindowCounts, watchWindows } from './watch-windows.ts';
 
@@ -105,6 +105,7 @@ function measure(
     recoverySeconds: toSeconds(recovered - end),
     hasReturned: usual === undefined ? isSteady : duration === task.horizon || recovered <= tail[tail.length - 1].from,
     levels: { ratios: ratiosIn(periodOf(measured, inMeasured), scenario), backlog: final.state.backlog },
+    calls: callRatesBetween(snapshots.at(measured.from), snapshots.at(measured.to)),
     repairs: activity.repairs,
     latency: byName(inMeasured, ({ latencies }) => latencies.toData()),
     simulated: byName(inRun, ({ simulated }) => simulated),

@@ -7,6 +7,7 @@ import { randomStream } from '../../../../core/random/random-stream.ts';
 import { HOUR, MINUTE, type Micros } from '../../../../core/time.ts';
 import { algorithmsOf, memoryOf, whyEveryRequest, whyNoFastForward } from '../../../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
+import type { CalmPeriod } from '../../fast-forward/fast-forward.ts';
 import { type Disturbance, FIXED_TIMES, failsAtRandom } from '../../fault-schedule/disturbance.ts';
 import { type Schedule, START } from '../../fault-schedule/schedule.ts';
 import { endOf } from '../count/episodes.ts';
@@ -186,7 +187,7 @@ export function episodeTask(
     isClean: isClean && !isStart,
     ...(isClean &&
       !isStart &&
-      hasCaches(scenario) && { calm: [{ from: lastStepOf(disturbances, moment) - shift, to: horizon }] }),
+      hasCaches(scenario) && { calm: calmPeriodsOf({ disturbances, start: moment, until: scenario.duration }, shift) }),
     bootsIdle: !isStart && bootsIdle(scenario),
     ...(!isStart && { disturbed: [...new Set(all.flatMap(({ type }) => type.services))] }),
     usual,
@@ -196,8 +197,18 @@ export function episodeTask(
 }
 
 /** A change such as a release goes on disturbing until its end. */
-const lastStepOf = (disturbances: readonly Disturbance[], from: Micros): Micros =>
-  Math.max(from, ...disturbances.map(({ type, start, end }) => (type.length === 'expected' ? end : start)));
+const lastStepOf = (disturbances: readonly Disturbance[]): Micros =>
+  Math.max(...disturbances.map(({ type, start, end }) => (type.length === 'expected' ? end : start)));
+
+/** One period after each disturbance, or the whole of a phase without any. */
+function calmPeriodsOf({ disturbances, start, until }: Omit<PlacedPhase, 'end'>, shift: Micros): CalmPeriod[] {
+  return Array.from({ length: Math.max(1, disturbances.length) }, (_, i) => ({
+    from: Math.max(start, lastStepOf(disturbances.slice(0, i + 1))) - shift,
+    to: (disturbances[i + 1]?.start ?? until) - shift,
+    isFirst: i === 0,
+    isLast: i + 1 >= disturbances.length,
+  }));
+}
 
 /** See `SampleTask.lasting`. */
 const defectWindow = (disturbances: readonly Disturbance[], shift: Micros): SampleTask['lasting'] =>
@@ -220,9 +231,7 @@ export function chainTask(
   const short = schedule.excerpt(all, until - shift, { shift, isStart: false, isPrinted: false, keepsRoles: true });
   const loaded = withSampleLoad(short, scenario, loadShare, all, true);
   const exposures = phases.flatMap((phase) => exposuresOf(scenario, phase.disturbances, { shift, until: phase.until }));
-  const calm = phases
-    .filter(({ hasWaited }) => !hasWaited)
-    .map((phase) => ({ from: lastStepOf(phase.disturbances, phase.start) - shift, to: phase.until - shift }));
+  const calm = phases.filter(({ hasWaited }) => !hasWaited).flatMap((phase) => calmPeriodsOf(phase, shift));
   const task = {
     ...runOf(loaded, scenario, seed, loadShare),
     rates: setting.rates,

@@ -10,6 +10,7 @@ import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { Simulation } from '../../../build-simulation.ts';
 import type { RunInspector } from '../../../run-scenario.ts';
 import { sumOf } from '../sums.ts';
+import type { CallRates } from './reduce-load.ts';
 
 export interface SampleState {
   readonly time: Micros;
@@ -63,6 +64,13 @@ export class Snapshots implements RunInspector {
   at(time: Micros): SampleState {
     return this.taken[this.times.indexOf(time)];
   }
+}
+
+export function callRatesBetween(first: SampleState, last: SampleState): CallRates {
+  const seconds = toSeconds(last.time - first.time);
+  return Object.fromEntries(
+    [...last.calls].map(([name, made]) => [name, (made - (first.calls.get(name) ?? 0)) / seconds]),
+  );
 }
 
 /** As in `NodeLoad`. `queueMean` is that of the whole sample. */
