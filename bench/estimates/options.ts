@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { PLANTED_ERRORS, type PlantedError } from './planted-errors.ts';
 
 export interface Options {
-  /** `--first 1 --scenarios 258`, or `--only 7,12`. */
+  /** `--first 1 --scenarios 261`, or `--only 7,12`. */
   readonly numbers: readonly number[];
   /** With `--only`, every comparison is printed and every scenario is written. Otherwise only those that miss or fail. */
   readonly showsAll: boolean;
@@ -32,7 +32,7 @@ export function parseOptions(args: string[]): Options {
   const { values } = parseArgs({
     args,
     options: {
-      scenarios: { type: 'string', default: '258' },
+      scenarios: { type: 'string', default: '261' },
       first: { type: 'string', default: '1' },
       only: { type: 'string' },
       jobs: { type: 'string', default: String(availableParallelism()) },

@@ -134,7 +134,13 @@ const SETTINGS = {
   },
   Queue: {
     kind: 'queue',
-    cases: { '`poison`': 'services.main.poison.share: 0.1%' },
+    cases: {
+      '`poison`': 'services.main.poison.share: 0.1%',
+      '`partitions`': 'services.main.partitions: 12',
+      '`batch`': 'services.main.batch: 10',
+      'a fault of its consumers, or of a service that they call':
+        'faults: [{crash: a random node of worker, every: {exponential: 30d}, for: 10min}]',
+    },
   },
   'Replicated store': {
     kind: 'replicated-store',

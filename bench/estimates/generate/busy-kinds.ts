@@ -1,8 +1,8 @@
-/** Years of stores, autoscalers, closed loops and caches at over 1,000 requests a second, with one rare fault as in `real-rates.ts`. */
+/** Years of stores, autoscalers, closed loops, caches and queues at over 1,000 requests a second, with one rare fault as in `real-rates.ts`. */
 
 import { type Pattern, pool, type RealRateScenario, yearWithOneFault } from './real-rates.ts';
 
-export const BUSY_KINDS = { first: 241, count: 18 };
+export const BUSY_KINDS = { first: 241, count: 21 };
 const RATES = [1200, 2400, 5000];
 const FAULT_SECONDS = 10;
 const ZONES = { zones: ['a', 'b', 'c'] };
@@ -71,6 +71,16 @@ const PATTERNS: Readonly<Record<string, (turn: number, rate: number) => Pattern>
     client: { keys: { uniform: 10 * rate } },
     fault: { crash: ['api-1', 'api-1, api-2', 'nodes of db'][turn] },
     tailSeconds: 70,
+  }),
+  // Without consumers, the queue is full after half of the fault.
+  queue: (turn, rate) => ({
+    topology: ZONES,
+    services: {
+      api: { ...pool(3, 0.1, rate), concurrency: 2 * rate, calls: [{ target: 'orders' }] },
+      orders: { kind: 'queue', instances: 3, capacity: (rate * FAULT_SECONDS) / 2, ...ELECTIONS },
+      worker: { ...pool(3, 0.2, rate), concurrency: 64, consumes: 'orders' },
+    },
+    fault: { crash: ['nodes of worker', 'leader of orders', 'api-1'][turn] },
   }),
 };
 

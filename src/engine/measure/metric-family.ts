@@ -85,8 +85,11 @@ export interface MetricFamily<Run = unknown, Summarized = unknown> {
   summarize?(runs: readonly Run[], seconds: readonly number[]): Summarized;
   /** The metrics of a run that are lower bounds, because its end cut a duration off. Histograms carry that mark themselves. */
   censored?(run: Run): readonly string[];
-  /** For an estimate by incidents. The observer of the kind must measure only its `period`, which may begin inside extrapolated time. */
-  sums?(run: Run, seconds: number): Sums;
+  /**
+   * For an estimate by incidents. The observer of the kind must measure only its `period`, which may begin inside extrapolated time.
+   * `gain`: the requests to the service that each one stands for. It is 1 unless the kind declares a `reduction`.
+   */
+  sums?(run: Run, seconds: number, gain: number): Sums;
   /** The fields of an estimate's summary that are no metrics. `sums` are the expected ones of one of the `runs`. */
   describeSums?(sums: Sums, runs: number): Partial<Summarized>;
   /** Completes the stored summary of an earlier version, in place. */

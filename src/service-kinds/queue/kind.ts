@@ -18,11 +18,13 @@ import { queueFamily } from './measure/queue-metrics.ts';
 import { logOf, type QueueServiceSpec } from './queue.ts';
 import { createQueueEgress, QUEUE_FULL } from './queue-egress.ts';
 import { queueExtrapolator } from './queue-extrapolator.ts';
+import { queueReduction } from './queue-reduction.ts';
 import { queueSettings } from './settings.ts';
 
 const failures: FailureModel<QueueServiceSpec> = {
   needs: (spec, ...rest) => storeFailures.needs?.(logOf(spec), ...rest),
   roles: (spec, system) => storeFailures.roles?.(logOf(spec), system),
+  reduction: queueReduction,
 };
 
 export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
@@ -66,7 +68,7 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
       monitored: context.system.monitoring && { waited: watchBacklogTime(ledger, kernel) },
       extrapolator(parts) {
         const ofLog = storeExtrapolator(log.spec, [log], storeSteadyState(context, [log]), context)(parts);
-        return queueExtrapolator(queue, ofLog, context, parts.duration);
+        return queueExtrapolator(queue, ofLog, context, parts);
       },
       health: (parts) => [watchStoreHealth(log, cluster, kernel.now, parts)],
       maintenance: { stores: [log], disrupted: () => [storeAsDisrupted(cluster, log)] },

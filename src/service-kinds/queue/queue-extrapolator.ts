@@ -7,7 +7,11 @@ import { createHistogram } from '../../core/statistics/histogram.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import { callsPerRequest } from '../../engine/service-runtime/calls/call-entries.ts';
 import { callFlow, totalOf } from '../../engine/service-runtime/calls/call-flow.ts';
-import type { Extrapolator, Pressure } from '../../engine/service-runtime/extrapolation/extrapolator.ts';
+import type {
+  Extrapolator,
+  ExtrapolatorContext,
+  Pressure,
+} from '../../engine/service-runtime/extrapolation/extrapolator.ts';
 import { Rounder, type Tally } from '../../engine/service-runtime/extrapolation/tally.ts';
 import type { InstallContext, SystemSpec } from '../../engine/service-runtime/service-kind.ts';
 import type { ClientSpec } from '../../engine/workload/client.ts';
@@ -53,7 +57,7 @@ export function queueExtrapolator(
   queue: Queue,
   ofLog: Extrapolator,
   context: InstallContext,
-  duration: Micros,
+  { duration, isSample, actingFaults }: ExtrapolatorContext,
 ): Extrapolator {
   const { kernel, cluster, system } = context;
   const { spec, ledger, log } = queue;
@@ -92,6 +96,8 @@ export function queueExtrapolator(
     sampleSize: () => (share > 0 ? SAMPLE_MESSAGES / share : 0),
     callersLag: ofLog.callersLag,
     needsRequests() {
+      // Without a leader, no message enters or leaves. Only a sample does without the age of the oldest one.
+      if (isSample && log.leader() === undefined && actingFaults() === '') return ofLog.needsRequests();
       const [oldest = kernel.now] = ledger.open.values();
       if (kernel.now - oldest > Math.min(spec.ackTimeout, deliveryLimitOf(spec)) + ROUTINE_RETRIES * spec.retryDelay)
         return `${spec.name} had a backlog`;

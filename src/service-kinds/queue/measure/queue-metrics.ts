@@ -156,12 +156,18 @@ function summarize(runs: readonly RunQueue[], seconds: readonly number[]): Queue
 
 const CAUSE = 'cause\n';
 
-function sums(run: RunQueue, seconds: number): Sums {
+function sums(run: RunQueue, seconds: number, gain: number): Sums {
+  const { simulated, ...ofMessages } = messageSums(run, seconds);
+  const scaled = Object.entries(ofMessages).map(([name, sum]) => [name, gain * sum]);
+  return { ...Object.fromEntries(scaled), seconds, ...(simulated !== undefined && { simulated }) };
+}
+
+function messageSums(run: RunQueue, seconds: number): Sums {
   const { objective, meanBacklog, extrapolated = 0 } = run;
   const counts = Object.values(metrics).flatMap(({ estimated }) =>
     estimated && estimated.sum in run ? [[estimated.sum, run[estimated.sum as keyof RunQueue]]] : [],
   );
-  const all: Sums = { ...Object.fromEntries(counts), seconds, waiting: meanBacklog * seconds };
+  const all: Sums = { ...Object.fromEntries(counts), waiting: meanBacklog * seconds };
   if (objective === undefined) return all;
   const { messages, misses, share, withinSeconds = 0 } = objective;
   return {

@@ -37,6 +37,13 @@ const CASES: Record<string, Case> = {
   'external service': {
     services: { front: { ...POOL, calls: [{ target: 'pay' }] }, pay: { kind: 'external', latency: '5ms' } },
   },
+  'queue behind the fault': {
+    services: {
+      front: { ...POOL, calls: [{ target: 'orders' }] },
+      orders: { kind: 'queue', instances: 3 },
+      worker: { ...POOL, consumes: 'orders' },
+    },
+  },
   'autoscaler behind the fault': { services: { front: BALANCER, web: AUTOSCALED } },
   ...Object.fromEntries(SCHEMES.map((name) => [name, { services: { front: store(name) } }])),
   'raft across regions': { services: { front: store('raft') }, topology: REGIONS },
@@ -57,7 +64,10 @@ const CASES: Record<string, Case> = {
 
 const EXCEPTIONS: Record<string, Case & { readonly reason: string }> = {
   autoscaler: { services: { front: AUTOSCALED }, reason: 'the effect of "autoscaler" on front depends on the number' },
-  queue: { services: { front: { kind: 'queue', instances: 3 } }, reason: 'front is a queue, which cannot be scaled' },
+  'queue with partitions': {
+    services: { front: { kind: 'queue', instances: 3, partitions: 12 } },
+    reason: 'the effect of "partitions" on front depends on the number',
+  },
   'file system': {
     services: { front: { kind: 'file-system', instances: 5, blocks: 100 } },
     reason: 'front is a file-system, which cannot be scaled down',

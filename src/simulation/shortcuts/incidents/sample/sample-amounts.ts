@@ -7,7 +7,8 @@ import { endpointFamily } from '../../../../engine/measure/endpoint-metrics.ts';
 import { measurementsOf } from '../../../../engine/measure/metric-families.ts';
 import { covers } from '../../../../engine/measure/objective/objective.ts';
 import type { Incident, RunResult } from '../../../../engine/measure/result.ts';
-import { endpointsOfClient } from '../../../../engine/workload/client.ts';
+import { type ClientSpec, endpointsOfClient } from '../../../../engine/workload/client.ts';
+import { offered } from '../../../../scenario/offered-load.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import { sumOf } from '../sums.ts';
 import type { SampleTask } from './run-sample.ts';
@@ -127,6 +128,16 @@ function openLoopLosses(
   });
 }
 
+/** The requests to a service that each of the sample's stands for. Probes and users have different scales, so their mix counts. */
+function gainOf({ scenario, scales, loadShare }: SampleTask, all: readonly WindowCounts[], service: string): number {
+  if (loadShare === 1) return 1;
+  const { services, clients } = scenario;
+  const madeBy = ({ name }: ClientSpec): number =>
+    sumOf(all, ({ caller, made }) => (caller.client === name ? made : 0));
+  const whole = offered(services, clients, (client) => scales[client.name] * madeBy(client));
+  return Number(whole.get(service)) / Number(offered(services, clients, madeBy).get(service)) || 1 / loadShare;
+}
+
 /** `isPhase`: only the amounts that are known for any window of a run, as a phase of a chain needs them. */
 export function amountsOf(
   task: SampleTask,
@@ -144,7 +155,7 @@ export function amountsOf(
       amounts.set(name, (amounts.get(name) ?? 0) + amount);
   };
   for (const { family, service, measured } of isPhase ? [] : measurementsOf(result))
-    for (const [name, sum] of Object.entries(family.sums?.(measured, seconds) ?? {}))
+    for (const [name, sum] of Object.entries(family.sums?.(measured, seconds, gainOf(task, all, service)) ?? {}))
       amounts.set(`${family.section}\n${service}\n${name}`, sum);
   add('seconds', seconds);
   add('cost', ((result.cost ?? 0) * seconds) / result.virtualSeconds);
