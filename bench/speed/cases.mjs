@@ -105,6 +105,9 @@ const loopRows = [
   commandRow('growth', 'ring-hash, 200 callers and servers', `${SCENARIOS}/two-tiers.yaml`, {
     words: ['--no-report', '--cause-budget', '0'],
   }),
+  commandRow('growth', 'health checks, 200 callers and servers', `${SCENARIOS}/checked-tiers.yaml`, {
+    words: ['--no-report', '--cause-budget', '0'],
+  }),
 ].map((row) => ({ ...row, group: 'run', unpaired: true }));
 
 /** Every balancer, with ten times the callers, servers, requests and crashes. */

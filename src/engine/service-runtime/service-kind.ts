@@ -238,6 +238,7 @@ export interface SystemSpec {
   readonly maintenance?: readonly MaintenanceSpec[];
   readonly faults?: readonly { readonly kind: string; readonly parameters?: ParameterValues }[];
   readonly repair?: readonly unknown[];
+  readonly countMessages?: true;
   readonly security?: { readonly access: readonly AccessSpec[] };
   readonly verify?: { readonly logs: boolean; readonly linearizability: boolean };
 }

@@ -15,6 +15,7 @@ import { CheckRecord } from '../../engine/service-runtime/health-checks/check-re
 import type { CalledServices } from './add-servers.ts';
 import { addServers } from './add-servers.ts';
 import { callRecordsOf } from './caller/in-flight-calls.ts';
+import { watchCertainChecks } from './certain-checks.ts';
 import { ServerDiagnosis } from './diagnose-server.ts';
 import { poolExtrapolator } from './extrapolation/pool-extrapolator.ts';
 import type { CallCounts } from './extrapolation/pool-tally.ts';
@@ -137,6 +138,7 @@ export function installPool(
   const table = new SlotTable(spec.nodes.length, spec.releases.some(isGuided));
   const context: PoolContext = { cluster, kernel, trace, spec, seed, table };
   const lifecycle = new ServerLifecycle(context);
+  const balancerZones = services.balancerZones(service);
   const placement = createPlacement(spec, cluster.topology.nodes);
   const initial = new Set(placement.toStart(placement.machines, [], spec.initial));
 
@@ -173,7 +175,8 @@ export function installPool(
   /** The number of servers that a pool without an autoscaler is to have. */
   let size = spec.initial;
   const pool: Pool = {
-    ...callerView(context, lifecycle, ledger, { callers, calls }, services.balancerZones(service)),
+    ...callerView(context, lifecycle, ledger, { callers, calls }, balancerZones),
+    checksWillPass: services.system && watchCertainChecks(context, spec, services.system, balancerZones.length),
     cache: services.cache,
     inTransit,
     askForLoadInReplies() {

@@ -72,6 +72,8 @@ export interface PoolView {
   readonly inTransit: RequestsInTransit;
   /** Present if health checks may stop asking the ready servers. */
   readonly checkRecord?: CheckRecord;
+  /** Whether a health check of a ready server would pass now. Present in a large pool: see `certain-checks.ts`. */
+  readonly checksWillPass?: () => boolean;
   /** The process of each server, which is all that a request needs. */
   readonly processes: readonly ProcessId[];
   /**

@@ -383,8 +383,11 @@ export class BalancerInstance {
   private startChecks({ timeout, skipsReady }: HealthCheckSpec): void {
     this.refresh(this.environment.now());
     const skips = skipsReady === 'always' || this.pool.checkRecord?.isReliable === true;
+    const willPass = this.pool.checksWillPass?.() === true;
     for (const server of this.list.servers) {
-      const isKnown = skips && this.pool.isListening(server);
+      // A pass that takes a server back must come at its true time.
+      const isMoot = willPass && !has(this.availability, server, UNHEALTHY) && !has(this.availability, server, EJECTED);
+      const isKnown = (skips || isMoot) && this.pool.isListening(server);
       if (isKnown) this.check(server, true);
       else if (this.checks) this.ask(server, openCheck(this.checks, server));
     }
