@@ -1,4 +1,4 @@
-/** What a long scenario prints before its result, and what it reports if it is stopped. */
+/** What a slow scenario prints before its result, and what it reports if it is stopped. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -85,4 +85,54 @@ it.each([
   expect(stdout).toContain('This is a rough answer');
   expect(started.said() + stdout).not.toMatch(/undecided after|a tie, less than|No metric differs/i);
   expect(JSON.parse(read('comparison.json')).isEarly).toBeUndefined();
+});
+
+/** The only server is down for a tenth of the time, and then takes some seconds to start. */
+const scripted = (rate: string): string => `name: One crash
+duration: 100s
+runs: 2
+controlPlane: off
+fastForward: never
+topology: {zones: [a]}
+services: {web: {kind: pool, instances: 1, serviceTime: 100us}}
+clients: {users: {target: web, arrivals: {constant: ${rate}}, timeout: 1s, retry: none}}
+faults: [{crash: web-1, at: 50s, for: 10s}]
+`;
+
+it('a scripted scenario of large runs prints its answer after the first, and one summary at the end', async () => {
+  const cwd = folderWith({ 'large.yaml': scripted('5000/s') });
+  const words = ['run', 'large.yaml', '--jobs', '1', '--no-report', '--cause-budget', '0', '--json'];
+  const { status, stdout, stderr } = await start(words, cwd).ended;
+  expect(status).toBe(0);
+  expect(stderr).toMatch(/^large: So far: about 1\d % of the requests fail \(1 of 2 runs\)\.\n$/);
+  expect(JSON.parse(stdout).runs).toHaveLength(2);
+});
+
+it('a quick scenario prints no answer so far', async () => {
+  const cwd = folderWith({ 'quick.yaml': scripted('10/s') });
+  const { status, stderr } = await start(['run', 'quick.yaml', '--jobs', '1', '--no-report'], cwd).ended;
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+});
+
+/** Its run has about 300,000 events, and each of the four crashes needs an experiment. */
+const FOUR_CRASHES = `name: Four crashes
+duration: 100s
+runs: 1
+controlPlane: off
+topology: {zones: [a]}
+services: {web: {kind: pool, instances: 4, serviceTime: 1ms, healthChecks: {every: 2s}}}
+clients: {users: {target: web, arrivals: {poisson: 1000/s}, timeout: 1s, retry: none}}
+faults:
+  - {crash: web-1, at: 60s, for: 30s}
+  - {crash: web-2, at: 61s, for: 30s}
+  - {crash: web-3, at: 62s, for: 30s}
+  - {crash: web-4, at: 63s, for: 30s}
+`;
+
+it('a small run prints its answer before experiments that add up to a wait', async () => {
+  const cwd = folderWith({ 'four.yaml': FOUR_CRASHES });
+  const words = ['run', 'four.yaml', '--jobs', '1', '--no-report', '--json'];
+  const { stdout, stderr } = await start(words, cwd).ended;
+  expect(JSON.parse(stdout).runs[0].events).toBeLessThan(1_000_000);
+  expect(stderr).toMatch(/^four: So far: about \d+ % of the requests fail \(.*causes follow\)\.\n$/);
 });

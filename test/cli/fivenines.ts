@@ -66,12 +66,16 @@ function inNewProcess(words: readonly string[], cwd: string, input = ''): Finish
   return { status, stdout, stderr };
 }
 
+/** Whether a command prints these lines depends on the speed of the machine. Their tests use `start` of `background.ts`. */
+const ANSWERS_SO_FAR = /^.*: So far[:,] .*\n/gm;
+
 /** Throws, with all that is known, if the program was killed or never ran. `npm run test:full` starts a process for every call. */
 export function fivenines(args: readonly string[], options: CallOptions = {}): Finished {
   const { cwd = temporaryFolder(), input, page, fresh } = options;
   const words = withOneJob(page ? args : withoutPage(args));
   const isOwn = ALWAYS_FRESH || fresh || input !== undefined || words.some((word) => NEEDS_OWN_PROCESS.test(word));
-  return isOwn ? inNewProcess(words, cwd, input) : inWarmProcess(words, cwd);
+  const finished = isOwn ? inNewProcess(words, cwd, input) : inWarmProcess(words, cwd);
+  return { ...finished, stderr: finished.stderr.replace(ANSWERS_SO_FAR, '') };
 }
 
 export const temporaryFolder = (): string => mkdtempSync(join(tmpdir(), 'fivenines-'));

@@ -13,6 +13,8 @@ export interface ExperimentOptions extends Simulator {
   readonly signal: AbortSignal;
   /** The folder of causes.jsonl, and whether to take up what it has. Absent: no journal is kept. */
   readonly journal?: { readonly folder: string; readonly resume: boolean };
+  /** Before each round, with the number of its experiments. */
+  readonly onRound?: (count: number) => void;
   /** After each experiment, with those of all rounds so far. */
   readonly onProgress?: (finished: number, planned: number) => void;
 }
@@ -58,6 +60,7 @@ export async function runExperiments<Task extends ExperimentTask>(
   try {
     for (; !round.done && !signal.aborted; round = rounds.next()) {
       planned += round.value.length;
+      options.onRound?.(round.value.length);
       onProgress?.(finished, planned);
       await Promise.race([aborted, Promise.all(round.value.map(make))]);
     }

@@ -1,4 +1,4 @@
-/** The answers of a long scenario before its end: from the first samples of an estimate, from a chained run, or from the finished runs. */
+/** The answers of a slow scenario before its end: from the first samples of an estimate, from a chained run, or from the finished runs. */
 import type { ChosenMethod, RoughBasis } from '../../../engine/measure/estimate-result.ts';
 import type { Result } from '../../../engine/measure/result.ts';
 import { earlyText, sizeOfResult } from '../../../report/early-answers.ts';
@@ -6,6 +6,7 @@ import { assembleResult, type FinishedRun, type ResultContext } from '../../../s
 import { assembleRough } from '../../../simulation/assemble-rough.ts';
 import { sequentialCpuSeconds } from '../../../simulation/sequential-cost.ts';
 import { costOfSkipping, LONG_RUN } from '../../../simulation/shortcuts/choose-method.ts';
+import { isScripted } from '../../../simulation/shortcuts/fault-schedule/interval-context.ts';
 import { isObstacle } from '../../../simulation/shortcuts/incidents/plan-estimates.ts';
 import { planRoughChain } from '../../../simulation/shortcuts/incidents/rough/rough-chain.ts';
 import { missingClasses } from '../../../simulation/shortcuts/incidents/rough/rough-loss.ts';
@@ -21,6 +22,8 @@ import type { Job } from './plan-jobs.ts';
 
 /** Runs that are predicted to take this many CPU-seconds begin with a chained run. Others get one once they prove slow. */
 const CHAIN_FIRST = 30;
+/** This many events take seconds, so a known answer is shown before them. */
+export const WAIT_EVENTS = 1_000_000;
 
 export function earlyAnswerOf({ args, folder }: Job, soFar: Result): EarlyAnswer {
   const result: Result = { ...soFar, isEarly: true };
@@ -41,6 +44,7 @@ export class EarlyAnswers {
   private rough: { readonly estimation: Estimation; readonly basis: RoughBasis } | undefined;
   private method: ChosenMethod | undefined;
   private followsRuns = false;
+  private hasHurried = false;
   private chaining: Promise<void> | undefined;
 
   /** Call `end` before the final report is written. */
@@ -56,12 +60,14 @@ export class EarlyAnswers {
   }
 
   /** Sequential runs begin. They replace an estimate only if its assumptions have proved false. */
-  async prepareRuns(method: ChosenMethod, scenario: Job['scenario']): Promise<void> {
+  async prepareRuns(method: ChosenMethod | undefined, scenario: Job['scenario']): Promise<void> {
     const { args, shard } = this.job;
     this.method = method;
     await this.withdraw();
-    this.followsRuns = scenario.duration >= LONG_RUN && shard === undefined && args.merging === undefined;
-    if (!this.followsRuns) return;
+    const isLong = scenario.duration >= LONG_RUN;
+    // A queue of short runs has its own page of progress.
+    this.followsRuns = shard === undefined && args.merging === undefined && (isLong || args.queue === undefined);
+    if (!this.followsRuns || !isLong) return;
     const skipping = costOfSkipping(scenario);
     const isSlow = skipping === 'slow' || sequentialCpuSeconds(scenario) >= CHAIN_FIRST;
     // The first cheap runs end as soon as a chained run would.
@@ -72,10 +78,14 @@ export class EarlyAnswers {
     });
   }
 
-  takeRun(run: FinishedRun): void {
+  /** `isResumed`: the run comes from the journal, and the next one may follow at once. */
+  takeRun(run: FinishedRun, isResumed: boolean): void {
     if (!this.followsRuns) return;
     this.finished.set(run.result.seed, run);
-    this.reports.offer(() => this.best());
+    // Only the first answer skips the pacing, since each costs the summary of all finished runs.
+    const isUrgent = !isResumed && !this.hasHurried && run.result.events >= WAIT_EVENTS;
+    this.hasHurried ||= isUrgent;
+    this.reports.offer(() => this.best(), isUrgent);
   }
 
   /** Undefined if there is none. */
@@ -112,7 +122,10 @@ export class EarlyAnswers {
     return best && earlyAnswerOf(this.job, best);
   }
 
-  /** Undefined once all have finished, and until they have a loss with an interval, since a few runs may miss whole classes of incidents. */
+  /**
+   * Undefined once all have finished, and until they have a loss with an interval, since a few runs may miss whole classes of incidents.
+   * A scripted scenario needs no interval, because each of its runs has all its faults.
+   */
   private resultOfRuns(): Result | undefined {
     const { scenario, precision } = this.job;
     const runs = precision?.maxRuns ?? scenario.runs;
@@ -121,7 +134,8 @@ export class EarlyAnswers {
     const result = { ...assembleResult({ ...scenario, runs }, finished, this.context(true)), method: this.method };
     const measure = leadingAvailability(result);
     const estimate = measure && result.summary.availability[measure];
-    return estimate?.ci95 && estimate.mean < 1 ? result : undefined;
+    const hasLoss = estimate && estimate.mean < 1;
+    return hasLoss && (estimate.ci95 || isScripted(scenario)) ? result : undefined;
   }
 
   private async chain(isUrgent: boolean): Promise<void> {

@@ -41,12 +41,11 @@ export interface MadeRuns {
   readonly traced: TraceOutcome | undefined;
 }
 
+/** `isResumed`: the run comes from the journal. */
+type OnRun = (run: FinishedRun, isResumed: boolean) => void;
+
 /** `connection`: to the workers' queue; undefined if this machine makes the runs. */
-export function makeRuns(
-  job: Job,
-  connection: QueueConnection | undefined,
-  onRun: (run: FinishedRun) => void,
-): Promise<MadeRuns> {
+export function makeRuns(job: Job, connection: QueueConnection | undefined, onRun: OnRun): Promise<MadeRuns> {
   const { scenario, args, label, folder, plugins, shard } = job;
   const keys = scenarioKeys([scenario], { ...currentBuild(), plugins, skip: args.skip });
   if (shard !== undefined) noteShard(folder, shard, { command: 'run', keys, args });
@@ -65,7 +64,7 @@ async function simulateRuns(
   job: Job,
   connection: QueueConnection | undefined,
   records: RecordFolder | undefined,
-  onRun: (run: FinishedRun) => void,
+  onRun: OnRun,
 ): Promise<MadeRuns> {
   const { scenario, args, timelineSeed, shard, progress } = job;
   const seeds = seedsOf(scenario).filter((_, i) => isOwn(shard, i));
@@ -81,7 +80,7 @@ async function simulateRuns(
   try {
     const journal = openJournal(job, seeds, records);
     const known = seeds.filter((seed) => journal?.known.has(seed)).length;
-    for (const run of journal?.known.values() ?? []) onRun(run);
+    for (const run of journal?.known.values() ?? []) onRun(run, true);
     const toMake = seeds.length * passes - known;
     const noteWork = watchRunTime({ scenarios: [scenario], runs: toMake, skip: args.skip, method: job.method }, warn);
     const options: SimulateOptions = {
@@ -101,7 +100,7 @@ async function simulateRuns(
       known: journal?.known,
       onRun(run) {
         journal?.append(run);
-        onRun(run);
+        onRun(run, false);
       },
       onProgress(share, finished) {
         if (connection === undefined && toMake > 0) noteWork((share * seeds.length - known) / toMake);

@@ -65,9 +65,9 @@ async function simulate(job: Job, connection: QueueConnection | undefined, early
       if ('exit' in estimated) return estimated;
       return simulate({ ...job, scenario: afterObstacle(scenario, estimated), method: estimated }, connection, early);
     }
-    await early.prepareRuns(method, scenario);
   }
-  const made = await makeRuns(job, connection, (run) => early.takeRun(run));
+  await early.prepareRuns(method, scenario);
+  const made = await makeRuns(job, connection, (run, isResumed) => early.takeRun(run, isResumed));
   await early.end();
   return reportRuns(job, made);
 }

@@ -9,13 +9,22 @@ import { defaultsEvidenceOf } from '../../../simulation/defaults/evidence.ts';
 import { type ExperimentOptions, runExperiments } from '../../campaigns/run/run-experiments.ts';
 import type { Simulated } from '../../campaigns/run/simulate-all.ts';
 import { currentBuild } from '../parts/command-line.ts';
-import { EarlyReports } from '../parts/early-reports.ts';
+import { type EarlyAnswer, EarlyReports } from '../parts/early-reports.ts';
 import { resultFiles } from '../parts/result-folders.ts';
-import { earlyAnswerOf } from './early-answers.ts';
+import { earlyAnswerOf, WAIT_EVENTS } from './early-answers.ts';
 import { type Job, subjectOfJob } from './plan-jobs.ts';
 
-/** After a run of this many events, which takes seconds, the result is shown before the experiments start. */
-const SLOW_RUN = 1_000_000;
+/** Returns the function to call with the size of each round of experiments. It shows the result once they add up to a wait. */
+function offerAnswer(job: Job, result: Result, early: EarlyReports, eventsOfRun: number): (count: number) => void {
+  const answer = (): EarlyAnswer => earlyAnswerOf(job, result);
+  let events = 0;
+  early.offer(answer);
+  return (count) => {
+    if (events >= WAIT_EVENTS) return;
+    events += count * eventsOfRun;
+    if (events >= WAIT_EVENTS) early.offer(answer, true);
+  };
+}
 
 /** An interruption, or a plug-in that fails only in an experiment, keeps the result and the experiments that have finished. */
 export async function withCauses(job: Job, { runs }: Simulated, result: Result): Promise<Result> {
@@ -48,7 +57,7 @@ export async function withCauses(job: Job, { runs }: Simulated, result: Result):
   const hasExperiments = defaults.trials.length > 0 || search?.rounds().next().done === false;
   if (!hasExperiments || signal.aborted) return finished();
   const early = new EarlyReports(job.label, folder, resultFiles('run'));
-  early.offer(() => earlyAnswerOf(job, result), results[0].events >= SLOW_RUN);
+  const beforeExperiments = offerAnswer(job, result, early, results[0].events);
   const optionsOf = (stage: string): ExperimentOptions => ({
     ...currentBuild(),
     jobs,
@@ -56,6 +65,7 @@ export async function withCauses(job: Job, { runs }: Simulated, result: Result):
     signal,
     skip: args.skip,
     ...(args.report && { journal: { folder, resume: args.resume } }),
+    onRound: beforeExperiments,
     onProgress: progress.inRounds(`${job.label}, ${stage}`),
   });
   const warnOf =
