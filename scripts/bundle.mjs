@@ -127,6 +127,8 @@ const withoutRemedies = without(/service-kinds[\\/][\w-]+[\\/]remedies\.ts$/);
 const withoutHunts = without(/service-kinds[\\/][\w-]+[\\/]hunt[\\/]\w+-space\.ts$/);
 /** Nor does it write the report of a run, which has the tables and charts of the kinds. */
 const withoutReports = without(/service-kinds[\\/][\w-]+[\\/]report[\\/]report\.ts$/);
+/** Nor does it ask a run for its records. */
+const withoutRecords = without(/[\\/](watch|job)-records\.ts$/);
 
 /** A page has extracts in place of the files that a scenario names, so it parses neither XML nor CSV, and no recordings or traces. */
 const withoutParsers = {
@@ -144,7 +146,7 @@ const scripts = await Promise.all(
     build({
       input,
       platform: 'browser',
-      plugins: [withoutRemedies, withoutHunts, withoutReports, withoutParsers, withoutRecordings],
+      plugins: [withoutRemedies, withoutHunts, withoutReports, withoutRecords, withoutParsers, withoutRecordings],
       logLevel: 'warn',
       output: { file: join(OUTPUT, `${name}.js`), minify: true, codeSplitting: false, ...format },
     }),
