@@ -8,7 +8,6 @@ import { createHistogram, HISTOGRAM_RANGE, type Histogram } from '../../core/sta
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
 import { type DeclaredChart, type DeclaredMetric, type MetricFamily, WITHOUT_TOTALS } from './metric-family.ts';
-import { type ValueWatcher, valueWatcherOf } from './recorded-values.ts';
 import { createWindowedTimes, type WindowedTimes, type Windows, windowLength, windowsOf } from './windows.ts';
 
 export interface MeteredSeries {
@@ -48,6 +47,19 @@ const SMALLEST_SCALE = 1000 * HISTOGRAM_RANGE.least;
 
 const total = (values: Float64Array): number => values.reduce((all, each) => all + each, 0);
 
+/** `owner`: the service or client in the metric's name. `value`: the amount of a counter, the new level of a gauge, or one sample. */
+type ValueWatcher = (owner: string, metric: string, value: number) => void;
+
+const watchers = new WeakMap<object, ValueWatcher>();
+
+/**
+ * Gives `watcher` the single values that the meters of a simulation get in the measured period. It must not influence the run. Call this
+ * before services are installed.
+ */
+export function watchRecordedValues(kernel: object, watcher: ValueWatcher): void {
+  watchers.set(kernel, watcher);
+}
+
 /** Its methods throw a RangeError for a metric that is not declared or is recorded in another way, and for a value that is not finite. */
 export class MetricMeter {
   readonly family: MetricFamily;
@@ -63,7 +75,7 @@ export class MetricMeter {
     this.clock = clock;
     this.windows = windowsOf(period);
     this.owner = owner;
-    this.watcher = valueWatcherOf(clock);
+    this.watcher = watchers.get(clock);
   }
 
   /** Counts events or amounts. A run measures their sum, or their rate if the unit is `per second`. */

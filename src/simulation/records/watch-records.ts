@@ -5,7 +5,7 @@ import type { Kernel } from '../../engine/kernel/kernel.ts';
 import type { OperationObservation } from '../../engine/kernel/observation.ts';
 import { isAnsweredOutcome } from '../../engine/kernel/observations/is-answered.ts';
 import { isMeasured, UNANSWERED } from '../../engine/measure/measured-requests.ts';
-import { watchRecordedValues } from '../../engine/measure/recorded-values.ts';
+import { watchRecordedValues } from '../../engine/measure/meter.ts';
 import type { Failover } from '../../engine/measure/result.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { simulatedKinds } from '../simulated-kind.ts';

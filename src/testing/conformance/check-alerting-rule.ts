@@ -70,9 +70,9 @@ export function checkAlertingRule(rule: AlertingRule, options: ConformanceOption
         }
       }),
       repeatability: fc.property(values, services, (chosen, service) => {
-        const [once, again] = [1, 2].map(() =>
-          rule.create(chosen, OBJECTIVE, detachedEnvironment(rule)).holds(service).join(),
-        );
+        const evaluate = (): string => rule.create(chosen, OBJECTIVE, detachedEnvironment(rule)).holds(service).join();
+        const once = evaluate();
+        const again = evaluate();
         demand(once === again, 'it gave a different result for the same input');
       }),
     },

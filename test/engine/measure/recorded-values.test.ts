@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PolicyMetric } from '../../../src/algorithms/own-metrics.ts';
 import { createHistogram, type HistogramData } from '../../../src/core/statistics/histogram.ts';
-import { MetricMeter } from '../../../src/engine/measure/meter.ts';
+import { MetricMeter, watchRecordedValues } from '../../../src/engine/measure/meter.ts';
 import { means } from '../../../src/engine/measure/metric-meaning.ts';
 import { policyMetersOf } from '../../../src/engine/measure/policy-metrics.ts';
-import { watchRecordedValues } from '../../../src/engine/measure/recorded-values.ts';
 
 const PERIOD = { start: 0, end: 200 };
 
