@@ -193,6 +193,14 @@ const busyTiersRow = (quick) =>
     words: quick ? ['--set', 'duration=1min', '--set', 'faults=[]'] : [],
   });
 
+/** The day is to take at most 1.5 times as long as the shop, and the experiments of each as long as its answer. */
+const shortScenarioRows = ['day', 'failover', 'overlap', 'small-experiments'].flatMap((name) =>
+  [
+    ['without experiments', ['--cause-budget', '0']],
+    ['with experiments', []],
+  ].map(([subject, words]) => commandRow(`short/${name}.yaml`, subject, `${SCENARIOS}/short/${name}.yaml`, { words })),
+);
+
 const checkSystemRows = ['raft', 'paxos'].map((example) => ({
   group: 'checkSystem at its defaults',
   subject: example,
@@ -524,6 +532,7 @@ export function cases(quick) {
   const sections = [
     { title: 'Short commands', rows: shortCommandRows, ...WHOLE_COMMANDS },
     { title: 'Busy systems', rows: [busyTiersRow(quick)], ...WHOLE_COMMANDS },
+    { title: 'Short scenarios', rows: shortScenarioRows, ...WHOLE_COMMANDS },
     { title: 'Protocol definitions', rows: checkSystemRows, ...WHOLE_COMMANDS },
     {
       title: 'Steps of a search',

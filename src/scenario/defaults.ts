@@ -27,7 +27,7 @@ export const LATENCY_DEFAULTS = {
 
 export const DEFAULTS = {
   warmup: of('30s', 'a cluster boots, elects a leader and fills its caches well within it'),
-  fastForward: of('auto', 'a choice: a run of fewer than 10⁸ events takes a minute or two, and is exact'),
+  fastForward: of('auto', 'a choice: a small run is quick without it, and is exact'),
   skipIdle: of('true', 'skipping changes the metrics by no more than their random variation'),
   runs: of('5', 'the fewest independent seeds with a usable confidence interval'),
   seed: of('42', 'an arbitrary choice'),

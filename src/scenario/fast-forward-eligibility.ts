@@ -5,7 +5,7 @@ import { whyNoFastForward } from './memory/shortcuts.ts';
 import type { Scenario } from './scenario.ts';
 import { whyNoIdleSkips } from './simulated-seconds.ts';
 
-/** A run with fewer estimated events is cheap enough to be simulated in full. */
+/** A run with fewer estimated events is simulated in full, unless `run` chooses otherwise (`extrapolatesSooner`). */
 export const IN_FULL_EVENTS_MAX = 1e8;
 
 /** Unless it is forced, the fast-forward is left to long runs for which idle skipping does not apply. */

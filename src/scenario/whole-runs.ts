@@ -1,13 +1,18 @@
 /**
  * Decides whether a scenario needs *whole runs*, which skip and extrapolate no time, because of what its file or the command asks for.
- * Every such reason belongs in `needOf`.
+ * Every such reason belongs in `needOf`, or in `lostByExtrapolation` if it only keeps a run whole that is of moderate size.
  */
 
+import type { MeteredAlgorithm } from '../algorithms/own-metrics.ts';
+import { faultKinds } from '../engine/faults/registry.ts';
 import { findMetric } from '../engine/measure/metric-families.ts';
+import { splitPercentile, valuesNeededFor } from '../engine/measure/percentiles.ts';
+import { kindOf } from '../engine/service-runtime/registry.ts';
 import type { CompareSpec } from './compare-spec.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { shortcutOf } from './fast-forward-eligibility.ts';
-import type { Scenario } from './scenario.ts';
+import { algorithmsOf } from './memory/shortcuts.ts';
+import type { Expectation, Scenario } from './scenario.ts';
 
 /** What a command asks for, beside the scenario's `expect`. */
 export interface Asked {
@@ -37,6 +42,41 @@ export function wholeRunsWarning(scenarios: readonly Scenario[], asked: Asked = 
   return (
     skipping &&
     `${needOf(skipping, asked)} is not measured if time is skipped, and a whole run would take over a minute: shorten the duration, or use --no-skip`
+  );
+}
+
+/** The samples of a run have at least 100,000 requests, so they hold a hundred of the failures that this availability allows. */
+const AVAILABILITY_MAX = 0.999;
+/** The fast-forward is validated up to the p99, which one value in a hundred lies beyond. */
+const TAIL_VALUES_MAX = 100;
+
+/** Any metric that is not named here counts as too rare for samples. */
+function isDecidedBySamples({ metric, value }: Expectation): boolean {
+  if (metric === 'availability.requests' || metric === 'availability.time') return value <= AVAILABILITY_MAX;
+  // Invariants are at risk around faults, and that time is simulated in full.
+  if (metric === 'violations') return true;
+  if (!metric.startsWith('latency.')) return false;
+  const split = splitPercentile(metric);
+  return split === undefined ? metric.endsWith('.mean') : valuesNeededFor(split.percentile) <= TAIL_VALUES_MAX;
+}
+
+/** Their counts are left out of an extrapolated run, or are too rare for its samples. */
+const WHOLE_RUN_KEYS = ['monitoring', 'compression', 'security', 'countMessages', 'backups', 'rareEvents'] as const;
+
+const hasOwnMetrics = (entry: object | undefined): boolean =>
+  Object.keys((entry as MeteredAlgorithm | undefined)?.metrics ?? {}).length > 0;
+
+/** What a whole run of the scenario gives, and an extrapolated one would omit or blur, as a noun; undefined if there is nothing. */
+export function lostByExtrapolation(scenario: Scenario): string | undefined {
+  const { expect, objective, verify, services, faults } = scenario;
+  return (
+    expect.find((expectation) => !isDecidedBySamples(expectation))?.metric ??
+    (objective !== undefined && objective.share > AVAILABILITY_MAX ? 'objective' : undefined) ??
+    (Object.values(verify).some(Boolean) ? 'verify' : undefined) ??
+    WHOLE_RUN_KEYS.find((key) => scenario[key] !== undefined) ??
+    algorithmsOf(scenario).find(({ entry }) => hasOwnMetrics(entry))?.subject ??
+    services.find((spec) => !kindOf(spec).fastForward?.keepsMetrics?.(spec))?.name ??
+    faults.find((fault) => faultKinds.get(fault.kind)?.losesData)?.kind
   );
 }
 

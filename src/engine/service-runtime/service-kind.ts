@@ -175,6 +175,8 @@ interface Accelerated<Spec extends BaseSpec> {
   };
   /** Absent: a scenario that has it is never fast-forwarded statistically. With it, `Service.extrapolator` is required. */
   readonly fastForward?: {
+    /** Whether an extrapolated run still has all metrics that the service is set up for. Absent: no, so only its largest runs are extrapolated. */
+    keepsMetrics?(spec: Spec): boolean;
     /** Why a sequential run may simulate days in full before it extrapolates any time, as a clause. */
     longSamples?(spec: Spec): string | undefined;
     /** How long its callers remember their requests, as a circuit breaker does. Absent: only their retry budgets do. */

@@ -1,12 +1,14 @@
 /** The result of a run in a terminal. The brief form has its findings, the warnings and the expectations; the full form adds all tables. */
 
 import stringWidth from 'string-width';
+import { toSeconds } from '../../core/time.ts';
 import type {
   AvailabilityEstimate,
   AvailabilityValue,
   ExpectationOutcome,
   Result,
 } from '../../engine/measure/result.ts';
+import { LONG_RUN } from '../../simulation/shortcuts/choose-method.ts';
 import { formatOutcome } from '../expectation-value.ts';
 import { availabilityOf, isYearly } from '../findings/availability-finding.ts';
 import { causeTables, leaderByRequests, unmeasuredSentence } from '../findings/cause-tables.ts';
@@ -168,6 +170,12 @@ function violationSection(result: Result, paint: Paint, width: number, isBrief: 
 
 const wordCount = (text: string): number => text.split(/\s+/).filter((word) => /\p{L}{2}/u.test(word)).length;
 
+/** Whole runs of a long scenario are out of reach, so it gets no hint. */
+const wholeRunsHint = ({ scenario, summary }: Result): string | undefined =>
+  summary.fastForward?.extrapolatedSeconds && scenario.durationSeconds < toSeconds(LONG_RUN)
+    ? '--no-fast-forward turns extrapolation off.'
+    : undefined;
+
 /** Ends with a line feed. */
 export function renderSummary(result: Result, { color, width, isBrief = false }: SummaryOptions): string {
   const { summary, scenario, rough } = result;
@@ -217,7 +225,7 @@ export function renderSummary(result: Result, { color, width, isBrief = false }:
   const foot = [
     expectationSection(result, paint, isBrief),
     summary.violations > 0 ? [] : violationSection(result, paint, width, isBrief),
-    painted('dim', `${method} ${unmeasuredSentence(findings, result) ?? ''}`.trimEnd()),
+    painted('dim', [method, wholeRunsHint(result), unmeasuredSentence(findings, result)].filter(Boolean).join(' ')),
   ];
   const byRequests = leaderByRequests(findings, result);
   const losses = isBrief ? [] : pageLines(lossesSection, result, paint, width);

@@ -115,7 +115,7 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     fastForward: withDefault(
       located(choice('a fast-forward mode', ['auto', 'always', 'never'])),
       DEFAULTS.fastForward,
-      'whether the steady periods of busy services are extrapolated from short simulated samples: always, never or auto. auto does so only in runs of more than 10⁸ events',
+      'whether the steady periods of busy services are extrapolated from short simulated samples: always, never or auto. auto does so only in large runs',
     ),
     countMessages: optional(
       trueOrFalse,

@@ -48,7 +48,7 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
   name: 'external',
   settings: externalSettings,
   callable: { connect, ignoresSharing: () => true, ignoredKeys: { keys: 'an external service treats all keys alike' } },
-  fastForward: {},
+  fastForward: { keepsMetrics: () => true },
   metrics: {
     section: 'external',
     position: 120,

@@ -108,7 +108,8 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     connectionsLag: ({ clientLibrary }) =>
       clientLibraries.get(clientLibrary?.name ?? '')?.sharedConnection !== undefined,
   },
-  fastForward: {},
+  // Extrapolated writes reach no key, so they cannot show which reads are stale.
+  fastForward: { keepsMetrics: (spec) => consensusProtocols.has(spec.consensus) && !mayReadStale(spec) },
   requests: storeRequests,
   metrics: storeFamily,
   observe: (stores, { cluster, system }) => ({

@@ -6,9 +6,12 @@ import { findMetric } from '../../engine/measure/metric-families.ts';
 import { kindOf } from '../../engine/service-runtime/registry.ts';
 import { estimateCost } from '../../scenario/cost-estimate.ts';
 import { shortcutOf } from '../../scenario/fast-forward-eligibility.ts';
-import { driftOf } from '../../scenario/memory/shortcuts.ts';
+import { driftOf, whyNoFastForward } from '../../scenario/memory/shortcuts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { lostByExtrapolation } from '../../scenario/whole-runs.ts';
 import { EVENTS_PER_CPU_SECOND, sequentialCpuSeconds } from '../sequential-cost.ts';
+import { ClientLoad } from './fast-forward/client-load.ts';
+import { sampleBudget } from './fast-forward/sample-size.ts';
 import { scheduleOf } from './fault-schedule/schedule.ts';
 import { whyNoEpisodes } from './incidents/check/obstacles.ts';
 import { reasons } from './incidents/messages.ts';
@@ -69,6 +72,24 @@ export function chooseMethod(scenario: Scenario): ChosenMethod {
   if (drift === undefined)
     return { name: 'incidents', reason: skipping === 'slow' ? reasons.slowSkipping : reasons.long };
   return { ...drift, ...sequential(reasons.noFastForward(drift.reason)) };
+}
+
+/** The default five whole runs of this many events take about 20 CPU-seconds, as the estimate of a year does. */
+const QUICK_RUN_EVENTS = 2e6;
+/** With fewer requests than this many times its samples, a run would save little. */
+const REQUESTS_PER_SAMPLED = 2;
+
+/**
+ * Whether `run` extrapolates a short, busy scenario that is below `IN_FULL_EVENTS_MAX`. The answer is a property of one run, so a
+ * seed's result does not depend on the number of runs.
+ */
+export function extrapolatesSooner(scenario: Scenario): boolean {
+  const isLeftToChoose = scenario.fastForward === undefined && scenario.duration < LONG_RUN;
+  if (!isLeftToChoose || shortcutOf(scenario) !== 'none') return false;
+  if (estimateCost({ ...scenario, runs: 1 }).events < QUICK_RUN_EVENTS) return false;
+  if ((whyNoFastForward(scenario) ?? lostByExtrapolation(scenario)) !== undefined) return false;
+  const requests = new ClientLoad(scenario).total();
+  return requests >= REQUESTS_PER_SAMPLED * sampleBudget(requests);
 }
 
 /** The scenario for the sequential runs that replace an estimate which has met this obstacle. */

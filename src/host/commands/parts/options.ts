@@ -65,7 +65,7 @@ export const SKIP_OPTIONS = {
   'fast-forward': {
     boolean: true,
     describe:
-      'Extrapolate the steady periods of busy services even in a short run; --no-fast-forward never extrapolates [in long runs]',
+      'Extrapolate the steady periods of busy services even in a short run; --no-fast-forward never extrapolates [in large runs]',
   },
 } as const;
 

@@ -7,6 +7,7 @@ import { learningWarnings } from '../../../scenario/memory/learning-warnings.ts'
 import type { Override } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
+import { extrapolatesSooner } from '../../../simulation/shortcuts/choose-method.ts';
 import type { RecordsRequest } from '../../campaigns/records/record-folder.ts';
 import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
@@ -57,6 +58,13 @@ export interface Job {
 
 type PlannedJob = Omit<Job, 'signal' | 'progress'>;
 
+/** A trace and records show every request. A plug-in can bring its own metrics and checks, and bugs that no sample meets. */
+function withChosenFastForward(scenario: Scenario, args: RunArguments, { trace, records }: RunRequest): Scenario {
+  const needsWholeRuns = !args.skip || trace !== undefined || records !== undefined || args.plugin.length > 0;
+  if (needsWholeRuns || asksForIncidents(args) || !extrapolatesSooner(scenario)) return scenario;
+  return { ...scenario, fastForward: 'always' };
+}
+
 /** Throws a UsageError for bad input. */
 export async function planJobs(args: RunArguments, request: RunRequest, caller: RunCaller): Promise<PlannedJob[]> {
   const { runs, seed, jobs, chosenSeed, formats, out, trace, records, overrides, precision, shard } = request;
@@ -80,7 +88,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
 
   return loaded.flatMap(({ label, loaded: each }): PlannedJob[] => {
     if (!each.ok) return [];
-    const { scenario, source } = each;
+    const { source } = each;
+    const scenario = withChosenFastForward(each.scenario, args, request);
     if (trace !== undefined) checkWindow(trace, scenario);
     if (records !== undefined && args.merging === undefined)
       checkSizeOfRecords(records, [{ name: label, scenario }], shard?.of);
@@ -136,8 +145,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
 }
 
 /** What experiments change. They are as costly as the job itself, which has been accepted. */
-export const subjectOfJob = ({ source, overrides, scenario }: Job): RemedySubject => ({
-  source,
-  options: { overrides, force: true },
-  scenario,
-});
+export function subjectOfJob({ source, overrides, scenario }: Job): RemedySubject {
+  // They are read from the file again, and need the method of the runs that they are compared with.
+  const method: Override[] = scenario.fastForward === 'always' ? [['fastForward', 'always']] : [];
+  return { source, options: { overrides: [...overrides, ...method], force: true }, scenario };
+}

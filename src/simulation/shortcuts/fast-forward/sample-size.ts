@@ -38,7 +38,7 @@ const UNPROBED_RATIO = 10;
 const SMALL = { budget: 0.2, ratio: 0.5, effort: 3 };
 
 /** The requests that a run samples apart from disturbances, if nothing queues or fails. */
-const sampleBudget = (requests: number): number => Math.max(BUDGET.least, BUDGET.factor * pow(requests, 1 / 3));
+export const sampleBudget = (requests: number): number => Math.max(BUDGET.least, BUDGET.factor * pow(requests, 1 / 3));
 
 /** How many requests a sampled one then stands for. Without the minimum, a short run would extrapolate next to nothing. */
 export const sampleRatio = (requests: number): number => Math.max(UNPROBED_RATIO, requests / sampleBudget(requests));
