@@ -60,7 +60,7 @@ export function assembleResult(scenario: Scenario, finished: readonly FinishedRu
   const result = assemble(scenario, finished, { summary, expectations }, context);
   const runs = finished.map((run) => run.result);
   const harms = harmsOf(result);
-  const causes = context.causes ?? (harms[0] && searchOfRuns(scenario, runs, harms[0].measure, 0).causes());
+  const causes = context.causes ?? (harms[0] && searchOfRuns(scenario, runs, harms[0].measure, { effort: 0 }).causes());
   const shown = runs.find(({ overview }) => overview !== undefined);
   const rows = harms.flatMap(({ measure }) => (shown && harmRowOf(shown, measure)) ?? []);
   return {

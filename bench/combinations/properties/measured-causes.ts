@@ -76,7 +76,7 @@ export function findsItsCauses(outcome: Outcome): Finding[] {
   const sources = lossSourcesOf(scenario).filter(({ label }) => labels.includes(label));
   const examined = examinedPartOf(run, measure, scenario.expect);
   const baseline = lossRecordOf(examined, measure) as LossRecord;
-  // The search takes its runs of this seed from those of the subsets.
+  // The search takes its whole runs of this seed from those of the subsets.
   const made = new Map<string, ExperimentOutcome>();
   const losses = Array.from({ length: 1 << sources.length }, (_, subset) => {
     const removed = sources.flatMap((__, i) => ((subset >> i) & 1 ? [] : i));
@@ -87,9 +87,12 @@ export function findsItsCauses(outcome: Outcome): Finding[] {
     made.set(`${run.seed} ${removed}`, ran);
     return sum(removed.some((i) => sources[i].kind === TRAFFIC) ? lostAtTrafficOf(baseline, record) : record.lost);
   });
-  const search = new CauseSearch(scenario, [examined], measure);
+  const search = new CauseSearch(scenario, [examined], measure, { thins: true });
   for (const round of search.rounds())
-    for (const each of round) search.record(each, made.get(`${each.seed} ${each.removed}`) ?? runExperiment(each));
+    for (const each of round) {
+      const known = each.thinned === undefined ? made.get(`${each.seed} ${each.removed}`) : undefined;
+      search.record(each, known ?? runExperiment(each));
+    }
   const found = search.causes() as MeasuredCauses;
   const probe = scenario.clients.find((client) => client.kind === 'probe');
   return agreesWithSubsets(found, losses, availabilityOfMeasure(measure) === 'time' && probe ? probe.every / 1e6 : 1);

@@ -207,7 +207,7 @@ export interface RunResult extends RunRecord {
   readonly timeline?: Timeline;
   /** Kept for the same run. */
   readonly overview?: Overview;
-  /** Kept with the overview, if any request was lost. */
+  /** Kept with the overview or on request, if any request was lost. */
   readonly lostOverTime?: LostOverTime;
   /** Kept with the overview, by metric, if the run had another harm. */
   readonly harmOverTime?: Readonly<Record<string, HarmOverTime>>;

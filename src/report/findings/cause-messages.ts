@@ -121,17 +121,18 @@ export interface CounterfactualBasis {
 
 /** What an experiment has shown about the whole run. */
 export function outcomeText(
-  { availability, lossRatio, collapses }: Counterfactual,
+  { availability, lossRatio, collapses, isThinned }: Counterfactual,
   { measure, isOneOfMany }: CounterfactualBasis,
 ): string {
   const { noun, isPlural, none = `no ${noun}` } = wordsOfMeasure(measure);
   const less = `${isPlural ? 'fewer' : 'less'} ${noun}`;
   if (collapses) return `${collapses.changed} of ${collapses.seeds} seeds collapse, instead of ${collapses.unchanged}`;
-  if (lossRatio === 0) return none;
+  if (lossRatio === 0) return isThinned ? `${none} seen` : none;
   if (lossRatio === 1) return 'no change';
-  if (!isOneOfMany && measure === 'requests') return `${roughPercent(1 - availability)} fail`;
-  if (lossRatio >= 2) return `${digits(lossRatio, 2)} times as bad`;
-  return lossRatio > 1 ? `${wholePercent(lossRatio - 1)} worse` : `${wholePercent(1 - lossRatio)} ${less}`;
+  const about = isThinned ? 'about ' : '';
+  if (!isOneOfMany && measure === 'requests') return `${about}${roughPercent(1 - availability)} fail`;
+  if (lossRatio >= 2) return `${about}${digits(lossRatio, 2)} times as bad`;
+  return about + (lossRatio > 1 ? `${wholePercent(lossRatio - 1)} worse` : `${wholePercent(1 - lossRatio)} ${less}`);
 }
 
 export const unlessClose = (text: string, isClose: boolean | undefined): string =>

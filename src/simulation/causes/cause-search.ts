@@ -4,20 +4,22 @@
  */
 
 import { toSeconds } from '../../core/time.ts';
-import { mean } from '../../engine/measure/aggregate-runs.ts';
+import { mean, sum } from '../../engine/measure/aggregate-runs.ts';
 import {
   availabilityOfMeasure,
   type LossMeasure,
   type MeasuredCauses,
 } from '../../engine/measure/causes/measured-causes.ts';
 import type { RunResult } from '../../engine/measure/result.ts';
+import { estimateCost } from '../../scenario/cost-estimate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { isScripted } from '../shortcuts/fault-schedule/interval-context.ts';
 import { untouchedInAll } from '../untouched-faults.ts';
 import { CauseAssembly } from './assemble-causes.ts';
+import { Controls } from './controls.ts';
 import { earlyEndOf } from './early-end.ts';
 import { CauseEvidence, type Removed, URGENCY, type WantedExperiment } from './evidence.ts';
-import { experimentBudget, HEADROOM, WORK } from './experiment-budget.ts';
+import { COSTLY_RUN, experimentBudget, HEADROOM, WORK } from './experiment-budget.ts';
 import {
   attributedLosses,
   type ExaminedRun,
@@ -33,6 +35,17 @@ import { TIPPING_SEEDS } from './tipping-point.ts';
 
 export interface Experiment extends ExperimentTask {
   readonly removed: Removed;
+  /** See `controls.ts`. */
+  readonly isControl?: true;
+}
+
+export interface SearchOptions {
+  /** A factor for the budget. Default: 1. */
+  readonly effort?: number | undefined;
+  /** Absent: no setting is tried. */
+  readonly findSuspects?: SuspectFinder | undefined;
+  /** Whether the experiments of a costly run may simulate only a part of the requests. Default: false. */
+  readonly thins?: boolean | undefined;
 }
 
 /** However long a run is, the budget allows an experiment for this many sources, and for each suspected setting. */
@@ -53,19 +66,22 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
   /** The work of each seed's run with all sources, and the mean of them. */
   private readonly workOfSeed: ReadonlyMap<number, number>;
   private readonly meanWork: number;
+  private readonly controls: Controls | undefined;
   private runs = 0;
+  private thinned = 0;
   private work = 0;
+  /** The part of the budget that is used. A thinned experiment uses as much as a whole one, or its saving would only buy more trials. */
+  private spent = 0;
   private charged = 0;
   /** An experiment was stopped at its share of the budget. */
   private hasStopped = false;
 
-  /** `runs`: at least one. `effort`: a factor for the budget. Without `findSuspects`, no setting is tried. */
+  /** `runs`: at least one. */
   constructor(
     scenario: Scenario,
     runs: readonly ExaminedRun[],
     measure: LossMeasure,
-    effort = 1,
-    findSuspects?: SuspectFinder,
+    { effort = 1, findSuspects, thins }: SearchOptions = {},
   ) {
     const { rareEvents: _, ...plain } = scenario;
     const untouched = new Set(untouchedInAll(runs).map(({ name }) => name));
@@ -100,6 +116,7 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
     this.meanWork = mean([...this.workOfSeed.values()]);
     this.effort = effort;
     this.findSuspects = effort > 0 ? findSuspects : undefined;
+    this.controls = thins ? new Controls(plain, measure, this.evidence, (seed) => this.workOf(seed)) : undefined;
     // No source needs the times of its losses, so it is run again only if a setting does.
     const unexplained = runs.find(({ seed }) => seed === this.assembly.tellingSeed && this.assembly.seeds.length === 0);
     if (unexplained !== undefined) this.trials = this.trialsOf(untimedLossesOf(unexplained, measure));
@@ -112,6 +129,25 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
     return experimentBudget({ effort, runs: this.workOfSeed.size, meanWork, assured });
   }
 
+  /** In the work of whole experiments. The experiments on defaults displace no thinned ones, which would save little. */
+  private get left(): number {
+    const isThinned = this.workShare(this.assembly.tellingSeed) < 1;
+    return this.budget - this.spent - (isThinned ? 0 : this.charged);
+  }
+
+  private workOf(seed: number): number {
+    return this.workOfSeed.get(seed) ?? this.meanWork;
+  }
+
+  /** The seed whose control decides how the experiments of `seed` are simulated. */
+  private controlling(seed: number): number {
+    return this.assembly.seeds.includes(seed) ? seed : this.assembly.tellingSeed;
+  }
+
+  private workShare(seed: number): number {
+    return this.controls?.workShare(this.controlling(seed)) ?? 1;
+  }
+
   /** Takes the work of the experiments on defaults out of the budget, before the first round. They displace settings, and never sources. */
   charge(work: number): void {
     this.charged = work;
@@ -122,10 +158,19 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
     for (let round = this.nextRound(); round.length > 0; round = this.nextRound()) yield round;
   }
 
-  record({ seed, removed }: Experiment, { events, record }: ExperimentOutcome): void {
+  record({ seed, removed, isControl, thinned }: Experiment, outcome: ExperimentOutcome): void {
+    const { events, record } = outcome;
+    const work = events + WORK.simulation;
     this.runs++;
+    this.work += work;
+    if (isControl) {
+      this.controls?.record(seed, outcome);
+      return;
+    }
+    if (record?.thinned !== undefined) this.thinned++;
     this.hasStopped ||= record === undefined;
-    this.work += events + WORK.simulation;
+    const asWhole = Math.min(this.workOf(seed), work / this.workShare(seed));
+    this.spent += thinned === undefined ? work : Math.max(work, asWhole);
     this.evidence.add(seed, removed, record);
   }
 
@@ -133,7 +178,8 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
   causes(): MeasuredCauses | undefined {
     this.evidence.takeWanted();
     const found = this.assemble();
-    const { measure, runs, work, budget } = this;
+    const { measure, runs, thinned, work } = this;
+    const budget = Math.round(work + this.left * this.workShare(this.assembly.tellingSeed));
     const isCutShort = this.hasStopped || this.evidence.takeWanted().length > 0;
     if (found.causes.length === 0) return undefined;
     const sources = this.sources.map(({ kind, target, name, label }) => ({
@@ -142,7 +188,8 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
       ...(name && { name }),
       label,
     }));
-    return { measure, sources, ...found, experiments: { runs, work, budget, ...(isCutShort && { isCutShort }) } };
+    const experiments = { runs, ...(thinned > 0 && { thinned }), work, budget, ...(isCutShort && { isCutShort }) };
+    return { measure, sources, ...found, experiments };
   }
 
   private assemble(): Omit<MeasuredCauses, 'measure' | 'sources' | 'experiments'> {
@@ -163,7 +210,7 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
   }
 
   private trialsOf(run: RunLossTimes): SettingTrials {
-    const runsLeft = (): number => Math.floor((this.budget - this.work) / (HEADROOM * this.meanWork));
+    const runsLeft = (): number => Math.floor(this.left / (HEADROOM * this.meanWork));
     return new SettingTrials(this.findSuspects?.(run), this.evidence, runsLeft);
   }
 
@@ -178,21 +225,30 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
   private nextRound(): Experiment[] {
     this.evidence.takeWanted();
     this.assemble();
-    const left = this.budget - this.work;
-    const workOf = (seed: number): number => this.workOfSeed.get(seed) ?? this.meanWork;
-    const wanted = this.evidence.takeWanted().filter(({ seed }) => workOf(seed) <= left);
+    const { left } = this;
+    // Another seed says nothing until it has been run both with a change and without.
+    const lacksPartner = ({ seed, urgency }: WantedExperiment): boolean =>
+      urgency === URGENCY.repetition && this.evidence.known(seed, []) === undefined;
+    const needOf = (each: WantedExperiment): number => (lacksPartner(each) ? 2 : 1) * this.workOf(each.seed);
+    const wanted = this.evidence
+      .takeWanted()
+      .filter((each) => needOf(each) <= left && !(lacksPartner(each) && each.removed.length > 0));
     // One seed is explained fully before the next, and all before any effect is repeated.
     const rankOf = ({ seed, urgency }: WantedExperiment): number =>
       urgency === URGENCY.repetition ? Infinity : URGENCY.repetition * this.assembly.seeds.indexOf(seed) + urgency;
     const first = Math.min(...wanted.map(rankOf));
     const round: typeof wanted = [];
-    let predicted = 0;
+    let needed = 0;
     for (const each of wanted) {
-      const fits = round.length === 0 || HEADROOM * (predicted + workOf(each.seed)) <= left;
+      const fits = round.length === 0 || HEADROOM * (needed + needOf(each)) <= left;
       if (rankOf(each) > first || !fits) continue;
       round.push(each);
-      predicted += workOf(each.seed);
+      needed += needOf(each);
     }
+    const controlling = new Set(round.map(({ seed }) => this.controlling(seed)));
+    const controls = [...controlling].flatMap((seed) => this.controls?.wanted(seed) ?? []);
+    if (controls.length > 0) return controls.map((control) => ({ ...control, removed: [], isControl: true }));
+    const predicted = sum(round.map(({ seed }) => this.workOf(seed)));
     return round.map(({ seed, removed }) => {
       const scenario = this.scenarioWithout(removed);
       const baseline = this.evidence.known(seed, []);
@@ -201,21 +257,24 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
         removed,
         measure: this.measure,
         scenario,
-        eventsMax: Math.floor((left * workOf(seed)) / predicted) - WORK.simulation,
+        eventsMax: Math.floor((left * this.workOf(seed)) / predicted) - WORK.simulation,
         earlyEnd: baseline && earlyEndOf(scenario, this.sources, baseline, this.measure),
+        thinned: this.controls?.thinnedRun(this.controlling(seed), scenario),
       };
     });
   }
 }
 
-/** The last two are as for `CauseSearch`. */
+/** Whether a search may want the times of this run's losses, and repeating the run for them would be costly. */
+export const needsLossTimes = (scenario: Scenario, seed: number): boolean =>
+  seed - scenario.seed < TIPPING_SEEDS.counted && estimateCost({ ...scenario, runs: 1 }).events >= COSTLY_RUN;
+
 export function searchOfRuns(
   scenario: Scenario,
   runs: readonly RunResult[],
   measure: LossMeasure,
-  effort?: number,
-  findSuspects?: SuspectFinder,
+  options?: SearchOptions,
 ): CauseSearch {
   const examined = runs.map((run) => examinedPartOf(run, measure, scenario.expect));
-  return new CauseSearch(scenario, examined, measure, effort, findSuspects);
+  return new CauseSearch(scenario, examined, measure, options);
 }

@@ -40,7 +40,7 @@ const JOINED_AS_SECONDS = 4 * 3600;
 const SAME_LOSS = 0.01;
 
 /** A loss that no experiment repeats counts as smaller below this part of it, which the noise of a few dozen requests does not reach. */
-const CLEARLY_LESS = 0.7;
+export const CLEARLY_LESS = 0.7;
 
 const ROUNDING = 1e-9;
 
@@ -128,6 +128,7 @@ export function counterfactualOf(run: LossRecord, source: number, evidence: Caus
     lossRatio: other.loss / run.loss,
     ...(lowersOtherLoss && { lowersOtherLoss }),
     ...(collapses && { collapses }),
+    ...(other.thinned && { isThinned: true }),
   };
 }
 

@@ -2,6 +2,8 @@
 
 /** Building a simulation counts as `simulation` events. */
 export const WORK = { simulation: 10_000, leastBudget: 5_000_000 };
+/** A run with fewer events takes about a second at most, so its experiments simulate every request. */
+export const COSTLY_RUN = 300_000;
 /** A run without a fault can have more events, since more requests get through. */
 export const HEADROOM = 1.25;
 

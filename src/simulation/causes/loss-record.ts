@@ -89,6 +89,37 @@ export interface LossRecord extends Pick<RunResult, 'activity'>, Pick<OtherHarm,
   readonly failingSince?: number;
   /** No attribution by timing knows its sources. */
   readonly isUnattributed?: true;
+  /** Present if only a part of its requests was simulated. Its losses are those of the full load. */
+  readonly thinned?: {
+    /** The share of the load that it had. */
+    readonly share: number;
+    /** The failures that one simulated failure stands for. */
+    readonly weight: number;
+    /** The variance of all failures that were extrapolated. */
+    readonly variance: number;
+  };
+}
+
+/** What thinning adds to the variance of `loss`, a part of the run's loss. Any part may be the one that was extrapolated. */
+export const thinningVarianceOf = ({ thinned }: LossRecord, loss: number): number =>
+  thinned === undefined ? 0 : (thinned.weight - 1) * loss + Math.min(thinned.variance, loss * loss);
+
+/** The record of a run that had `share` of the users' load, at the full load. */
+export function thinnedRecordOf(
+  record: LossRecord,
+  measure: LossMeasure,
+  share: number,
+  { fastForward }: Pick<RunResult, 'fastForward'>,
+): LossRecord {
+  const weight = measure === 'time' ? 1 : 1 / share;
+  const users = Object.values(fastForward?.clients ?? {}).filter(({ probe }) => !probe);
+  return {
+    ...record,
+    lost: record.lost.map((count) => weight * count),
+    ended: record.ended.map((count) => weight * count),
+    losses: record.losses.map((loss) => ({ ...loss, amount: weight * loss.amount })),
+    thinned: { share, weight, variance: weight * weight * sum(users.map(({ failureVariance }) => failureVariance)) },
+  };
 }
 
 export const slotAt = (time: number, { seconds }: Pick<LossRecord, 'seconds'>): number =>

@@ -128,8 +128,9 @@ export class SettingTrials {
       const lossRatio = meanOf(after, 'loss') / meanOf(before, 'loss');
       if (before.length < count || after.length < count || !(lossRatio <= 1 - GOOD_PART)) return undefined;
       if (!isAboveZero(before.map(({ loss }, i) => loss - after[i].loss))) continue;
-      const { seed, availability, loss } = evidence.known(run.seed, [position]) as LossRecord;
-      const relaxed = { seed, availability, lossRatio: loss / run.loss };
+      const { seed, availability, loss, thinned } = evidence.known(run.seed, [position]) as LossRecord;
+      const isThinned = thinned !== undefined || after.some((each) => each.thinned !== undefined);
+      const relaxed = { seed, availability, lossRatio: loss / run.loss, ...(isThinned && { isThinned }) };
       const confirmation = { seeds, lossRatio, availability: meanOf(after, 'availability') };
       const side = sideEffectOf(meanOf(before, 'availability'), confirmation.availability);
       return { ...suspect.setting, relaxed, confirmation, ...side };

@@ -38,9 +38,12 @@ export function findCauses(
   const [worst] = harmsOf({ summary, expectations: evaluateAll(scenario.expect, summary, runs.length) });
   if (worst === undefined) return undefined;
   const subject = source && { source, options: { overrides, force: true }, scenario };
-  const search = searchOfRuns(scenario, runs, worst.measure, budget, (run) =>
-    subject ? suspectSettings(subject, run, worst.measure, summary.system?.services) : undefined,
-  );
+  const search = searchOfRuns(scenario, runs, worst.measure, {
+    effort: budget,
+    findSuspects: (run) =>
+      subject ? suspectSettings(subject, run, worst.measure, summary.system?.services) : undefined,
+    thins: skip !== false,
+  });
   completeSearch(search, skip);
   return search.causes();
 }

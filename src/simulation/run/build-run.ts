@@ -64,7 +64,7 @@ export function buildChecked(
 function overviewOptions(
   simulation: Simulation,
   { shortcut }: TimeDriver,
-  { overview: isKept, sample }: RunOptions,
+  { overview: isKept, lossTimes, sample }: RunOptions,
 ): OverviewOptions | undefined {
   if (!isKept && sample !== undefined) return undefined;
   const { scenario, cluster } = simulation;
@@ -83,6 +83,7 @@ function overviewOptions(
     regionOf: (node) => scenario.topology.nodes[node].region,
     timeoutOf: (client) => scenario.clients.find(({ name }) => name === client)?.timeout ?? Infinity,
     kept: isKept ? watchDisturbances(simulation, sample !== undefined) : undefined,
+    keepsLossTimes: lossTimes,
     incidentsFrom: sample?.focus?.from,
   };
 }

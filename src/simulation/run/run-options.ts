@@ -23,6 +23,8 @@ export interface RunOptions {
   readonly timeline?: boolean;
   /** Keep the overview of this run, which the first screen of a report draws. */
   readonly overview?: boolean;
+  /** Keep `lostOverTime` even without the overview, so that a search for causes need not repeat the run. */
+  readonly lossTimes?: boolean;
   /** Gets the rows behind the metrics. Such a run skips no time, whatever `skip` says. */
   readonly records?: RowTakers;
   /** Further observers; they cannot change the run. */

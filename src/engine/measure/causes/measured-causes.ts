@@ -41,6 +41,8 @@ export interface Counterfactual {
   readonly isBound?: true;
   /** Present near a tipping point, where one seed says little. */
   readonly collapses?: CollapseCount;
+  /** Only a part of its requests was simulated, so its loss is an estimate. */
+  readonly isThinned?: true;
 }
 
 /** In how many of `seeds` the system collapses as it is, and in how many without a source or with a relaxed setting. */
@@ -147,6 +149,8 @@ export interface MeasuredCauses {
   readonly idleAutoscalers?: readonly IdleAutoscaler[];
   readonly experiments: {
     readonly runs: number;
+    /** Those that simulated only a part of the requests. Absent: none. */
+    readonly thinned?: number;
     /** Their work and its limit, in events. */
     readonly work: number;
     readonly budget: number;

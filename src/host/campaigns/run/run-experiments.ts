@@ -45,12 +45,13 @@ export async function runExperiments<Task extends ExperimentTask>(
   let finished = 0;
   let planned = 0;
   const make = async (experiment: Task): Promise<void> => {
-    const { scenario, seed, measure, eventsMax, earlyEnd } = experiment;
-    const run = `${scenarioKeys([scenario], options)[0]} ${seed} ${measure} ${eventsMax}`;
+    const { scenario, seed, measure, eventsMax, earlyEnd, thinned } = experiment;
+    const thinning = thinned === undefined ? '' : ` thinned ${thinned.reduced?.share ?? 1}`;
+    const run = `${scenarioKeys([scenario], options)[0]} ${seed} ${measure} ${eventsMax}${thinning}`;
     const name = `an experiment with seed ${seed}`;
     const outcome =
       journal?.find(key, run) ??
-      (await pool.run({ experiment: { scenario, seed, measure, eventsMax, earlyEnd }, skip }, name).answer);
+      (await pool.run({ experiment: { scenario, seed, measure, eventsMax, earlyEnd, thinned }, skip }, name).answer);
     if (signal.aborted) return;
     journal?.append(key, { ...outcome, run });
     search.record(experiment, outcome);

@@ -3,6 +3,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { FinishedRun } from '../../../simulation/assemble-result.ts';
+import { needsLossTimes } from '../../../simulation/causes/cause-search.ts';
 import {
   type ExperimentOutcome,
   type ExperimentTask,
@@ -105,6 +106,7 @@ function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
     const result = runScenario(task.scenario, task.seed, {
       timeline: task.timeline,
       overview: task.timeline,
+      lossTimes: needsLossTimes(task.scenario, task.seed),
       skip: task.skip,
       records: records?.takers,
       watch(observations) {

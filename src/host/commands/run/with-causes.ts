@@ -42,9 +42,12 @@ export async function withCauses(job: Job, { runs }: Simulated, result: Result):
   const search =
     measure === undefined
       ? undefined
-      : searchOfRuns(scenario, results, measure, causeBudget, (run) =>
-          suspectSettings(subject, run, measure, result.summary.system?.services, warnOfInvalid),
-        );
+      : searchOfRuns(scenario, results, measure, {
+          effort: causeBudget,
+          findSuspects: (run) => suspectSettings(subject, run, measure, result.summary.system?.services, warnOfInvalid),
+          // A plug-in can react to the number of requests without declaring it.
+          thins: args.skip && args.plugin.length === 0,
+        });
   const finished = (): Result => {
     const tested = defaults.results();
     return {
