@@ -158,7 +158,7 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
     for (let round = this.nextRound(); round.length > 0; round = this.nextRound()) yield round;
   }
 
-  record({ seed, removed, isControl, thinned }: Experiment, outcome: ExperimentOutcome): void {
+  record({ seed, removed, isControl, thinned, earlyEnd }: Experiment, outcome: ExperimentOutcome): void {
     const { events, record } = outcome;
     const work = events + WORK.simulation;
     this.runs++;
@@ -169,7 +169,8 @@ export class CauseSearch implements ExperimentSearch<Experiment> {
     }
     if (record?.thinned !== undefined) this.thinned++;
     this.hasStopped ||= record === undefined;
-    const asWhole = Math.min(this.workOf(seed), work / this.workShare(seed));
+    const untilEnd = earlyEnd === undefined ? 1 : (earlyEnd.from + earlyEnd.quiet) / this.scenario.duration;
+    const asWhole = Math.min(untilEnd * this.workOf(seed), work / this.workShare(seed));
     this.spent += thinned === undefined ? work : Math.max(work, asWhole);
     this.evidence.add(seed, removed, record);
   }
