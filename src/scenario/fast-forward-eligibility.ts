@@ -30,6 +30,6 @@ export function whyAllIsSimulated(scenario: Scenario): string | undefined {
   if (scenario.wholeRunsFor !== undefined) return `${scenario.wholeRunsFor} needs whole runs`;
   const obstacle = whyNoFastForward(scenario);
   return obstacle === undefined
-    ? 'runs of this length are simulated in full'
+    ? 'runs of this length are simulated in full; --fast-forward extrapolates their steady time'
     : `no time can be skipped or extrapolated: ${obstacle}`;
 }

@@ -64,11 +64,22 @@ const algorithms = builtInsByName<BalancingAlgorithm>([
 
 export const balancingAlgorithms: ReadonlyMap<string, BalancingAlgorithm> = algorithms;
 
+interface ChosenBalancer {
+  readonly balancer: string;
+  readonly options: ParameterValues;
+}
+
 /** Whether the algorithm, or the one that it wraps, declares the property. */
 export const balancerDeclares = (
-  { balancer, options }: { readonly balancer: string; readonly options: ParameterValues },
+  { balancer, options }: ChosenBalancer,
   property: 'hashesKey' | 'sendsProbes',
 ): boolean => [balancer, options.over].some((name) => algorithms.get(name as string)?.[property]);
+
+/** False for a plug-in, which can read both without declaring it. */
+export const ignoresKeysAndSessions = ({ balancer, options }: ChosenBalancer): boolean =>
+  [balancer, options.over ?? balancer].every((name) =>
+    withZones.some((each) => each.name === name && !each.hashesKey && !each.keepsSessions),
+  );
 
 /** The algorithm together with the one that it wraps, which shares its `record`. */
 export function meteredBalancer(algorithm: BalancingAlgorithm, { over }: ParameterValues): MeteredAlgorithm {

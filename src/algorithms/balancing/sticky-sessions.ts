@@ -13,11 +13,9 @@ import { previousPositions } from './parts/backend-records.ts';
 import { createSessionTable } from './parts/session-table.ts';
 import { wrappedIgnoresWeights } from './parts/wrapped-weights.ts';
 
-export const STICKY_SESSIONS = 'sticky-sessions';
-
 /** `inner`: the algorithms that may choose for new sessions, by name. It includes `round-robin`, and may grow later. */
 export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BuiltIn<BalancingAlgorithm> => ({
-  name: STICKY_SESSIONS,
+  name: 'sticky-sessions',
   knownAs: 'sticky ip-hash client-ip source cookie session-affinity',
   summary: 'sends each session to the backend that served it before',
   source: 'NGINX Plus sticky learn, HAProxy stick-table',

@@ -17,7 +17,8 @@ import { loadScenario } from '../../host/files/load-scenario.ts';
 import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
 import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
 import { printExpansions } from '../../scenario/products/expand-products.ts';
-import { chooseMethod } from '../../simulation/shortcuts/choose-method.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { chooseMethod, extrapolatesSooner } from '../../simulation/shortcuts/choose-method.ts';
 
 interface ValidateArguments extends PluginArguments {
   files: string[];
@@ -73,7 +74,7 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
       return {
         file,
         loaded: hasWarnings
-          ? { ...loaded, warnings: warningsFor(chooseMethod(loaded.scenario), loaded.warnings) }
+          ? { ...loaded, warnings: warningsFor(hasShortcut(loaded.scenario), loaded.warnings) }
           : loaded,
       };
     });
@@ -113,3 +114,6 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
     process.exitCode = valid.length === outcomes.length ? EXIT.ok : EXIT.usage;
   },
 };
+
+const hasShortcut = (scenario: Scenario): boolean =>
+  chooseMethod(scenario).name === 'incidents' || extrapolatesSooner(scenario);

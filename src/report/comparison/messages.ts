@@ -209,7 +209,7 @@ export const answerNotes = (comparison: Comparison): IntervalNote[] => [
     ? []
     : [...censoredNotes(comparison), ...openTailNotes(comparison), ...withheldVariantNotes(comparison)]
   ).filter(({ isWarning }) => isWarning || answersByRank(comparison)),
-  ...extrapolatedAlertNotes(comparison),
+  ...extrapolationNotes(comparison),
   ...methodNotes(comparison),
 ];
 
@@ -275,15 +275,25 @@ function methodNotes({ method }: Comparison): IntervalNote[] {
   return [{ text: `${how}, because ${method.reason}.`, isWarning: false }];
 }
 
-/** A comparison keeps only the metrics of its runs, so this cannot name the alerts. */
-function extrapolatedAlertNotes({ metrics, variants }: Comparison): IntervalNote[] {
+function isExtrapolated({ metrics, variants }: Comparison): boolean {
   const extrapolated = metrics.findIndex(({ name }) => name === 'extrapolatedSeconds');
-  const isAsked = metrics.some(({ name, asked }) => asked && name.startsWith('alerts.'));
-  if (!isAsked || !variants.some(({ means }) => (means[extrapolated]?.mean ?? 0) > 0)) return [];
-  const text =
+  return variants.some(({ means }) => (means[extrapolated]?.mean ?? 0) > 0);
+}
+
+/** A long scenario has a note on its method instead, and its whole runs are out of reach. */
+export const extrapolationSentences = (comparison: Comparison): string[] =>
+  comparison.method === undefined && isExtrapolated(comparison)
+    ? ['Steady time was extrapolated; --no-fast-forward turns that off.']
+    : [];
+
+/** A comparison keeps only the metrics of its runs, so this cannot name the alerts. */
+function extrapolationNotes(comparison: Comparison): IntervalNote[] {
+  const hasAlerts = comparison.metrics.some(({ name, asked }) => asked && name.startsWith('alerts.'));
+  const ofAlerts =
     'Time was extrapolated. A latency alert near its threshold can then fire several times more or less often than it would. ' +
     'Use --no-fast-forward to compare such alerts.';
-  return [{ text, isWarning: false }];
+  const texts = hasAlerts && isExtrapolated(comparison) ? [ofAlerts] : extrapolationSentences(comparison);
+  return texts.map((text) => ({ text, isWarning: false }));
 }
 
 /** Why variants have no interval for the first availability that was asked for: a note for each reason, with its worst case. */

@@ -2,6 +2,7 @@
 import type { Comparison, RemedySearch, RemedyTrial } from '../../simulation/compare/comparison.ts';
 import { goalFirst } from '../../simulation/compare/goal/cheapest-changes.ts';
 import { groupOf } from '../../simulation/compare/remedies/assemble-remedies.ts';
+import { extrapolationSentences } from '../comparison/messages.ts';
 import { align, type Paint, plain, wrap, wrapName } from '../text/typeset.ts';
 import {
   budgetSentences,
@@ -85,13 +86,14 @@ export function remedySections(
       paint('dim', `# ${plain(name, 200)}${caveat ? ` (${caveat})` : ''}`),
       ...yaml.split('\n').map((line) => plain(line, Infinity)),
     ]);
+  const rest = `--full shows all ${trials.length} changes${untried.length > 0 ? `, and ${untried.length} untried` : ''}.`;
   const closing = isBrief
-    ? `Verdicts at 95 % confidence. --full shows all ${trials.length} changes${untried.length > 0 ? `, and ${untried.length} untried` : ''}.`
-    : [...budgetSentences(comparison, search), remedyMethod(comparison)].join(' ');
+    ? ['Verdicts at 95 % confidence.', ...extrapolationSentences(comparison), rest]
+    : [...budgetSentences(comparison, search), remedyMethod(comparison)];
   return [
     trials.length > 0 ? table(comparison, search, paint, isBrief) : [],
     pasted.length > 0 ? [paint('bold', 'To try one, merge its keys into the scenario:')] : [],
     ...pasted,
-    wrap(plain(closing, 8000), width).map((line) => paint('dim', line)),
+    wrap(plain(closing.join(' '), 8000), width).map((line) => paint('dim', line)),
   ];
 }

@@ -1,7 +1,6 @@
 /** The kind `pool`: stateless servers behind load balancers. */
 
-import { balancerDeclares, balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
-import { STICKY_SESSIONS } from '../../algorithms/balancing/sticky-sessions.ts';
+import { balancingAlgorithms, ignoresKeysAndSessions } from '../../algorithms/balancing/registry.ts';
 import { mixIn } from '../../core/hash.ts';
 import type { Cluster } from '../../engine/cluster/cluster.ts';
 import type { NodeId } from '../../engine/kernel/observation.ts';
@@ -132,11 +131,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       (spec.role !== undefined && spec.calls.some(({ proxy }) => proxy?.forwardTo === 'primary')),
   },
   fastForward: {
-    // Single keys and sessions are not followed through extrapolated time.
-    keepsMetrics: ({ cache, routing }) =>
-      !cache &&
-      !balancerDeclares(routing, 'hashesKey') &&
-      ![routing.balancer, routing.options.over].includes(STICKY_SESSIONS),
+    keepsMetrics: ({ cache, routing }) => !cache && ignoresKeysAndSessions(routing),
     longSamples: longCacheSamples,
     callerMemory: ({ routing }) => routing.circuitBreaker?.window ?? 0,
     timerPeriods: ({ routing: { healthChecks } }) => (healthChecks === undefined ? [] : [healthChecks.every]),

@@ -44,7 +44,8 @@ export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
       return whenFull === 'block' ? blockWhileFull(egress, find, caller, context) : egress;
     },
   },
-  fastForward: {},
+  // The messages that miss an objective in steady time can be too rare for samples.
+  fastForward: { keepsMetrics: ({ objective }) => objective === undefined },
   metrics: queueFamily,
   overTime: ({ name }, { queues }) => ({ backlog: queues?.[name]?.overTime?.map(({ backlog }) => backlog) }),
   overviewSeries({ name }, { queues }) {

@@ -13,3 +13,8 @@ export function entryPointsOf({ consensus, options }: ReplicatedStoreSpec): Entr
 export const mayReadStale = (spec: Parameters<typeof entryPointsOf>[0]): boolean =>
   !['one', 'ends'].includes(entryPointsOf(spec)) &&
   replicationSchemes.get(spec.consensus)?.guarantees(spec.options).linearizable !== true;
+
+/** Whether one replica at a time answers the reads, and has every acknowledged write even after a failover. */
+export const hasOneCurrentCopy = (spec: ReplicatedStoreSpec): boolean =>
+  ['one', 'ends'].includes(entryPointsOf(spec)) &&
+  (replicationSchemes.get(spec.consensus)?.guarantees(spec.options).linearizable ?? true);

@@ -20,7 +20,7 @@ import type { Services } from '../../engine/service-runtime/service.ts';
 import { groupOf, groupsOf } from '../../engine/service-runtime/service.ts';
 import type { ServiceKind } from '../../engine/service-runtime/service-kind.ts';
 import type { ObservedState, ServiceStatus } from '../../engine/service-runtime/service-status.ts';
-import { mayReadStale } from './entry-points.ts';
+import { hasOneCurrentCopy, mayReadStale } from './entry-points.ts';
 import { storeRequests } from './failed-requests.ts';
 import { calledAsStore } from './install-client.ts';
 import { isWriteOnly } from './is-write-only.ts';
@@ -108,8 +108,8 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     connectionsLag: ({ clientLibrary }) =>
       clientLibraries.get(clientLibrary?.name ?? '')?.sharedConnection !== undefined,
   },
-  // Extrapolated writes reach no key, so they cannot show which reads are stale.
-  fastForward: { keepsMetrics: (spec) => consensusProtocols.has(spec.consensus) && !mayReadStale(spec) },
+  // Extrapolated writes reach no key, so they cannot show which reads are stale, or which commands conflict.
+  fastForward: { keepsMetrics: hasOneCurrentCopy },
   requests: storeRequests,
   metrics: storeFamily,
   observe: (stores, { cluster, system }) => ({

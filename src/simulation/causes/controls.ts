@@ -11,6 +11,7 @@ import { type CauseEvidence, MATERIAL } from './evidence.ts';
 import { COSTLY_RUN, WORK } from './experiment-budget.ts';
 import { type LossPeriod, lossIn, wholeRun } from './loss-periods.ts';
 import { type LossRecord, thinningVarianceOf } from './loss-record.ts';
+import { reseedingVarianceOf } from './reseeding-noise.ts';
 import type { ExperimentOutcome, ExperimentTask } from './run-experiment.ts';
 import { type ThinnedRun, type Thinning, thinnedRunOf, thinningFor } from './thinning.ts';
 
@@ -25,22 +26,29 @@ interface PassedControl {
   readonly workShare: number;
 }
 
-/** `periods`: those of `run`. Probes are not thinned, so downtime gets no allowance for chance. */
+/**
+ * `periods`: those of `run`. Probes are not thinned, so downtime gets no allowance for its counts. A control has other draws than the
+ * run, as every experiment has, so one of its failovers may be longer or shorter. The whole loss gets no allowance for that, because
+ * settings are judged by it.
+ */
 export function reproduces(
   control: LossRecord,
   run: LossRecord,
   periods: readonly LossPeriod[],
   measure: LossMeasure,
 ): boolean {
-  const isAlike = (period: LossPeriod): boolean => {
+  const drawn = reseedingVarianceOf(run);
+  const isAlike = (period: LossPeriod, varianceOfDraws: number): boolean => {
     const { loss } = period;
     const own = lossIn(period, control.lost);
-    const chance = measure === 'time' ? 0 : DEVIATIONS * Math.sqrt(loss + own + thinningVarianceOf(control, own));
-    return Math.abs(own - loss) <= Math.min(loss / 2, Math.max(MATERIAL * loss, chance));
+    const ofCounts = measure === 'time' ? 0 : loss + own + thinningVarianceOf(control, own);
+    const allowed = Math.max(MATERIAL * loss, DEVIATIONS * Math.sqrt(ofCounts + varianceOfDraws));
+    return Math.abs(own - loss) <= Math.min(allowed, Math.max(own, loss) / 2);
   };
+  const hasEachLoss = isAlike(wholeRun(run), 0) && periods.every((period) => isAlike(period, lossIn(period, drawn)));
   const elsewhere = sum(control.lost) - sum(periods.map((period) => lossIn(period, control.lost)));
   const keepsOtherLosses = control.otherLosses.every((loss, i) => loss >= CLEARLY_LESS * run.otherLosses[i]);
-  return keepsOtherLosses && elsewhere <= MATERIAL * sum(run.lost) && [wholeRun(run), ...periods].every(isAlike);
+  return keepsOtherLosses && elsewhere <= MATERIAL * sum(run.lost) && hasEachLoss;
 }
 
 export class Controls {

@@ -9,7 +9,10 @@ import {
   type SearchOptions,
   searchOfRuns,
 } from '../../../src/simulation/causes/cause-search.ts';
+import { reproduces } from '../../../src/simulation/causes/controls.ts';
+import { lossPeriodsOf } from '../../../src/simulation/causes/loss-periods.ts';
 import { amountOf, type LossRecord } from '../../../src/simulation/causes/loss-record.ts';
+import { lossSourcesOf } from '../../../src/simulation/causes/loss-sources.ts';
 import { type ExperimentOutcome, runExperiment } from '../../../src/simulation/causes/run-experiment.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { scenarioOf } from '../../engine/measure/overview/run-text.ts';
@@ -124,6 +127,27 @@ describe('experiments simulate every request', () => {
     expect(made.filter(({ thinned }) => thinned !== undefined)).toEqual([made[0]]);
     expect(causes.causes).toEqual(complete(searchOf(busy(), 'requests', { thins: false })).causes.causes);
   });
+});
+
+describe('a control whose election takes half as long again', () => {
+  const scenario = scenarioOf(`duration: 4min
+controlPlane: off
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: db, share: 20%, write: true}]}
+  db: {kind: replicated-store, consensus: raft, instances: 3}
+clients: {users: {target: web, arrivals: {poisson: 400/s}, timeout: 200ms, retry: none}}
+faults: [{crash: leader of db, at: 20s, for: 10s}, {stop: web-1, at: 3min, for: 30s}]`);
+
+  function passes(faults: number): boolean {
+    const own = { ...scenario, faults: scenario.faults.slice(0, faults) };
+    const run = runExperiment({ scenario: own, seed: 1, measure: 'requests', eventsMax: Infinity })
+      .record as LossRecord;
+    const lost = run.lost.map((count, slot) => (2 * slot < run.lost.length ? 1.5 * count : count));
+    return reproduces({ ...run, lost }, run, lossPeriodsOf(run, lossSourcesOf(own)), 'requests');
+  }
+
+  it('passes beside a much larger loss', () => expect(passes(2)).toBe(true));
+  it('fails if that election is the whole loss', () => expect(passes(1)).toBe(false));
 });
 
 describe('another seed', () => {

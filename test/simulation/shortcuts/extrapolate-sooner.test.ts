@@ -44,6 +44,24 @@ it.each<[string, Parts]>([
   expect(extrapolatesSooner(busy(parts))).toBe(false);
 });
 
+it('a store that keeps every acknowledged write needs no consensus to be extrapolated', () => {
+  expect(extrapolatesSooner(busy({ db: 'replication: primary-backup' }))).toBe(true);
+});
+
+it.each([
+  ['', true],
+  ['objective: 99.99% within 1s', false],
+])('a queue with {%s} is extrapolated: %s', (objective, isExtrapolated) => {
+  const scenario = scenarioOf(`
+name: queue
+duration: 1h
+services:
+  orders: {kind: queue, instances: 3, ${objective}}
+  worker: {kind: pool, instances: 3, serviceTime: 1ms, consumes: orders}
+clients: {users: {target: orders, arrivals: {poisson: 500/s}, timeout: 1s}}`);
+  expect(extrapolatesSooner(scenario)).toBe(isExtrapolated);
+});
+
 it('common failures and the p99 can be decided by samples', () => {
   const more = 'expect: [availability.requests >= 99.9%, latency.users.call.p99 < 1s, violations == 0]';
   expect(extrapolatesSooner(busy({ more }))).toBe(true);
@@ -60,7 +78,8 @@ it.each<[string, Parts]>([
   ['web', { web: 'balancer: maglev' }],
   ['web', { web: 'balancer: sticky-sessions' }],
   ['db', { db: 'consensus: raft, options: {readMode: stale}' }],
-  ['db', { db: 'replication: primary-backup' }],
+  ['db', { db: 'replication: primary-backup, options: {acknowledge: asynchronous}' }],
+  ['db', { db: 'replication: primary-backup, options: {reads: any}' }],
   ['wipe', { more: 'faults: [{wipe: db-1, at: 1min}]' }],
 ])('a run stays whole for %s', (lost, parts) => {
   const scenario = busy(parts);

@@ -48,12 +48,11 @@ function sumJobs(runs: readonly RunFastForward[]): Record<string, JobFastForward
 
 function omittedMetrics(runs: readonly RunResult[]): Record<string, string> {
   const reason = 'single keys and sessions are not followed through extrapolated time';
-  const names = runs
-    .flatMap(measurementsOf)
-    .flatMap(({ family: { section, metrics }, measured }) =>
-      Object.keys(metrics).flatMap((name) =>
-        metrics[name].perKey && !(name in (measured as object)) ? `${section}.*.${name}` : [],
-      ),
-    );
+  const names = runs.flatMap(measurementsOf).flatMap(({ family: { section, metrics }, measured }) =>
+    Object.entries(metrics).flatMap(([name, metric]) => {
+      const isOmitted = metric.perKey && !(name in (measured as object)) && metric.of?.(measured, 1) === undefined;
+      return isOmitted ? `${section}.*.${name}` : [];
+    }),
+  );
   return Object.fromEntries(names.map((name) => [name, reason]));
 }

@@ -3,14 +3,12 @@
 import type { Obstacle } from '../../../engine/measure/estimate-result.ts';
 import { earlyText, sizeOfResult } from '../../../report/early-answers.ts';
 import { firstRemedySentence } from '../../../report/remedies/messages.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
 import { assembleRough } from '../../../simulation/assemble-rough.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 import { assembleRemedies } from '../../../simulation/compare/remedies/assemble-remedies.ts';
 import type { RemedyOutcome } from '../../../simulation/compare/remedies/search.ts';
 import { IncidentSearch } from '../../../simulation/compare/remedies/search-by-incidents.ts';
 import { RunSearch } from '../../../simulation/compare/remedies/search-by-runs.ts';
-import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
 import { afterObstacle } from '../../../simulation/shortcuts/choose-method.ts';
 import { USUAL_GOAL } from '../../../simulation/shortcuts/incidents/plan-estimates.ts';
 import { missingClasses } from '../../../simulation/shortcuts/incidents/rough/rough-loss.ts';
@@ -51,7 +49,7 @@ export async function findRemedies(call: CompareCall, remedies: RemedyPlan): Pro
     if (method !== undefined) announceMethod(label, [scenario], method);
     tuneForRuns([scenario], plan.jobs, args.skip);
     const [asked] = plan.context.metrics;
-    const search = new RunSearch(scenario === subject.scenario ? subject : inFull(subject, scenario), budget, asked);
+    const search = new RunSearch({ ...subject, scenario }, budget, asked);
     const options = workerOptions(call, 'remedies');
     await runRemedySearch(search, {
       ...options,
@@ -126,10 +124,3 @@ function remedyAnswer(
   const sentence = firstRemedySentence(comparison, comparison.remedies);
   return { ...answer, kind: 'remedy', describe: () => sentence };
 }
-
-/** The candidates are read from the source again, so they need the override too. */
-const inFull = ({ source, options }: RemedySubject, scenario: Scenario): RemedySubject => ({
-  source,
-  options: { ...options, overrides: [...(options.overrides ?? []), ['fastForward', 'never']] },
-  scenario,
-});

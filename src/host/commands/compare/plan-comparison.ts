@@ -26,7 +26,7 @@ import { CHART_FORMATS, type ChartFormat } from '../../files/write-report.ts';
 import { usedPlugins } from '../../plugins/plugin-files.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { currentBuild } from '../parts/command-line.ts';
-import { readMethod, warningsFor, warnOfSkippedNeeds } from '../parts/method-option.ts';
+import { readMethod, warningsFor, warnOfSkippedNeeds, withChosenFastForward } from '../parts/method-option.ts';
 import { choices, jobsOption, last, loadNamedPlugins, overridesOf, wholeNumber } from '../parts/options.ts';
 import { readPlots } from '../parts/plot-option.ts';
 import { readMargin } from '../parts/precision-options.ts';
@@ -157,9 +157,12 @@ export async function planComparison(
       ...(spec ? metricsAskedBy({ ...spec, metrics: [] }) : []),
     ],
   };
-  const scenarios = variants.scenarios.map((each) => withWholeRuns(each, asked));
+  // A search for remedies uses the method of `run`. Named variants keep their whole runs, which resolve smaller differences.
+  const isAsRun = budget !== undefined && asked.metrics.length === 0;
+  const scenarios = variants.scenarios.map((each) =>
+    isAsRun ? withChosenFastForward(each, args) : withWholeRuns(each, asked),
+  );
   if (args.skip) warnOfSkippedNeeds(scenarios, asked);
-  // A search for remedies uses the method of `run`.
   const expected = expect
     .map(({ metric }) => metric)
     .filter((metric) => budget === undefined || !isDecidedByEstimate(metric));
@@ -188,7 +191,8 @@ export async function planComparison(
     ...(isSearch ? variants.commonWarnings : variants.warnings),
     ...warningsOfCompare(read.source, options, parsed.warnings),
   ];
-  reportWarnings(warningsFor(method, warnings));
+  const hasShortcut = isEstimated || scenarios[0].fastForward !== variants.scenarios[0].fastForward;
+  reportWarnings(warningsFor(hasShortcut, warnings));
   const texts = overrides.flat().map(([, value]) => value);
   const idlePlugins = await unusedPlugins(args, { ...useOfRuns([parsed]), scenarios: variants.scenarios, texts });
   const overridden = common.filter(([path]) => design.axes.some((axis) => axis.path === path));

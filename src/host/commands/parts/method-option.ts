@@ -8,6 +8,7 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import { type Asked, wholeRunsWarning } from '../../../scenario/whole-runs.ts';
 import {
   chooseMethod,
+  extrapolatesSooner,
   isDecidedByEstimate,
   LONG_RUN,
   whyNoEstimate,
@@ -41,6 +42,15 @@ export const METHOD_OPTION = {
 
 export const asksForIncidents = (args: MethodArguments): boolean => last(args.method) === 'incidents';
 
+/** See `extrapolatesSooner`. A plug-in can bring its own metrics and checks, and bugs that no sample meets. */
+export function withChosenFastForward(
+  scenario: Scenario,
+  args: MethodArguments & { readonly skip: boolean; readonly plugin: readonly string[] },
+): Scenario {
+  const isAllowed = args.skip && args.plugin.length === 0 && !asksForIncidents(args);
+  return isAllowed && extrapolatesSooner(scenario) ? { ...scenario, fastForward: 'always' } : scenario;
+}
+
 /**
  * Undefined for short scenarios without the option, which have no choice worth a sentence. `wholeRuns`: the options that are about whole
  * runs, each with whether it was given. `otherMetric`: one that is needed and cannot be estimated. Throws a UsageError if the method
@@ -71,9 +81,9 @@ export function readMethod(
   );
 }
 
-/** The warning that a scenario takes hours is about sequential runs, so an estimate drops it. */
-export const warningsFor = (method: ChosenMethod | undefined, warnings: readonly Problem[]): readonly Problem[] =>
-  method?.name === 'incidents' ? warnings.filter(({ code }) => code !== 'too-costly') : warnings;
+/** The warning that a scenario takes hours is about the runs that its file gives. An estimate drops it, and so does a chosen fast-forward. */
+export const warningsFor = (hasShortcut: boolean, warnings: readonly Problem[]): readonly Problem[] =>
+  hasShortcut ? warnings.filter(({ code }) => code !== 'too-costly') : warnings;
 
 /** Says before the runs if they will skip time, and so lack something that was asked for. */
 export function warnOfSkippedNeeds(scenarios: readonly Scenario[], asked?: Asked): void {

@@ -7,7 +7,6 @@ import { learningWarnings } from '../../../scenario/memory/learning-warnings.ts'
 import type { Override } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RemedySubject } from '../../../simulation/compare/remedies/subject.ts';
-import { extrapolatesSooner } from '../../../simulation/shortcuts/choose-method.ts';
 import type { RecordsRequest } from '../../campaigns/records/record-folder.ts';
 import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
@@ -16,7 +15,13 @@ import type { TraceRequest } from '../../files/trace-file.ts';
 import type { CHART_FORMATS } from '../../files/write-report.ts';
 import { usedPlugins } from '../../plugins/plugin-files.ts';
 import { UsageError } from '../../process/usage-error.ts';
-import { asksForIncidents, readMethod, warningsFor, warnOfSkippedNeeds } from '../parts/method-option.ts';
+import {
+  asksForIncidents,
+  readMethod,
+  warningsFor,
+  warnOfSkippedNeeds,
+  withChosenFastForward,
+} from '../parts/method-option.ts';
 import { type choices, loadNamedPlugins } from '../parts/options.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import type { ProgressBar } from '../parts/progress.ts';
@@ -58,13 +63,6 @@ export interface Job {
 
 type PlannedJob = Omit<Job, 'signal' | 'progress'>;
 
-/** A trace and records show every request. A plug-in can bring its own metrics and checks, and bugs that no sample meets. */
-function withChosenFastForward(scenario: Scenario, args: RunArguments, { trace, records }: RunRequest): Scenario {
-  const needsWholeRuns = !args.skip || trace !== undefined || records !== undefined || args.plugin.length > 0;
-  if (needsWholeRuns || asksForIncidents(args) || !extrapolatesSooner(scenario)) return scenario;
-  return { ...scenario, fastForward: 'always' };
-}
-
 /** Throws a UsageError for bad input. */
 export async function planJobs(args: RunArguments, request: RunRequest, caller: RunCaller): Promise<PlannedJob[]> {
   const { runs, seed, jobs, chosenSeed, formats, out, trace, records, overrides, precision, shard } = request;
@@ -89,7 +87,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
   return loaded.flatMap(({ label, loaded: each }): PlannedJob[] => {
     if (!each.ok) return [];
     const { source } = each;
-    const scenario = withChosenFastForward(each.scenario, args, request);
+    // A trace and records show every request.
+    const scenario = (trace ?? records) ? each.scenario : withChosenFastForward(each.scenario, args);
     if (trace !== undefined) checkWindow(trace, scenario);
     if (records !== undefined && args.merging === undefined)
       checkSizeOfRecords(records, [{ name: label, scenario }], shard?.of);
@@ -116,7 +115,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
     });
     if (args.skip) warnOfSkippedNeeds([scenario]);
     const inResult = shard === undefined ? learningWarnings(scenario).map(({ message }) => message) : [];
-    reportWarnings(warningsFor(method, each.warnings).filter(({ message }) => !inResult.includes(message)));
+    const hasShortcut = method?.name === 'incidents' || scenario !== each.scenario;
+    reportWarnings(warningsFor(hasShortcut, each.warnings).filter(({ message }) => !inResult.includes(message)));
     return [
       {
         scenario,
@@ -145,8 +145,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
 }
 
 /** What experiments change. They are as costly as the job itself, which has been accepted. */
-export function subjectOfJob({ source, overrides, scenario }: Job): RemedySubject {
-  // They are read from the file again, and need the method of the runs that they are compared with.
-  const method: Override[] = scenario.fastForward === 'always' ? [['fastForward', 'always']] : [];
-  return { source, options: { overrides: [...overrides, ...method], force: true }, scenario };
-}
+export const subjectOfJob = ({ source, overrides, scenario }: Job): RemedySubject => ({
+  source,
+  options: { overrides, force: true },
+  scenario,
+});

@@ -1,4 +1,5 @@
 /** The observers of pools, of their caches, and of the users of an edge. */
+import { ignoresKeysAndSessions } from '../../../algorithms/balancing/registry.ts';
 import type { Micros } from '../../../core/time.ts';
 import { isMeasured } from '../../../engine/measure/measured-requests.ts';
 import type { ServiceObserver } from '../../../engine/measure/observe-options.ts';
@@ -15,7 +16,7 @@ export function observePools(
   const byName = new Map(pools.map((pool) => [pool.name, pool]));
   const poolOf = (name: string): Pool => byName.get(name) as Pool;
   const watch = watchPools(trace, {
-    pools: pools.map(({ spec }) => spec),
+    pools: pools.map(({ spec }) => ({ ...spec, ignoresKeys: ignoresKeysAndSessions(spec.routing) })),
     names,
     period,
     heat: timeline,

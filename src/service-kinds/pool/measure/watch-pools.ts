@@ -24,6 +24,8 @@ export interface ObservedPool {
   readonly nodes: readonly NodeId[];
   /** Servers wanted at first. */
   readonly initial: number;
+  /** Its balancer treats all keys and sessions alike, so they move in extrapolated time as they do in simulated time. */
+  readonly ignoresKeys?: boolean;
   /** The services that its servers call. Absent: none. */
   readonly calls?: readonly { readonly target: string; readonly required: boolean }[];
 }
@@ -65,6 +67,7 @@ interface PoolLogs {
   readonly sessions: KeyRemappingLog;
   readonly calls: CallLog;
   readonly use: ServerUseLog;
+  readonly ignoresKeys: boolean;
   isExtrapolated?: true;
 }
 
@@ -72,13 +75,14 @@ export function watchPools(trace: Trace, options: WatchPoolsOptions): PoolWatch 
   const { pools, names, period, heat } = options;
   const windows = windowsOf(period);
   const logs = new Map(
-    pools.map(({ name, nodes, initial }): [string, PoolLogs] => {
+    pools.map(({ name, nodes, initial, ignoresKeys = false }): [string, PoolLogs] => {
       const rows = heatRows(nodes.map((node) => names[node] ?? `node ${node}`));
       const drawn = heat ? rows.names.length : 0;
       return [
         name,
         {
           rows,
+          ignoresKeys,
           serverOf: numbersOf(nodes),
           attempts: new AttemptLog(windows, nodes.length),
           instances: createInstanceLog(windows, nodes.length, initial),
@@ -197,6 +201,8 @@ function runPoolOf(log: PoolLogs, windows: Windows, heat: boolean): RunPool {
   const { ready, wanted, cost, serverHours, decisions, decisionCount } = instances.finish();
   const perSecond = (count: number, i: number): number => count / toSeconds(windowLength(windows, i));
   const { utilization, waited } = use.total();
+  // Keys and sessions that move in extrapolated time are not followed.
+  const missesMoves = log.isExtrapolated && !log.ignoresKeys;
   return {
     nodes: rows.names,
     counts: { ...attempts.counts, calls: calls.made, answered: Math.round(sum(calls.answeredIn)) },
@@ -225,9 +231,8 @@ function runPoolOf(log: PoolLogs, windows: Windows, heat: boolean): RunPool {
     serverHours,
     decisions,
     decisionCount,
-    // Keys and sessions that move in extrapolated time are not followed.
-    keys: log.isExtrapolated ? { ...keys.finish(), followed: 0, moved: 0 } : keys.finish(),
-    sessions: log.isExtrapolated ? { repeated: 0, same: 0 } : affinityOf(sessions),
+    keys: missesMoves ? { ...keys.finish(), followed: 0, moved: 0 } : keys.finish(),
+    sessions: missesMoves ? { repeated: 0, same: 0 } : affinityOf(sessions),
   };
 }
 

@@ -71,8 +71,8 @@ function alternativeOf(declared: LimitingDefault, runs: readonly DefaultsEvidenc
 export function scenarioWith(subject: RemedySubject, settings: ChangeSettings): Scenario | undefined {
   const changed = changedScenario(subject, settings);
   // A command can set these without an override.
-  const { runs, seed, fastForward } = subject.scenario;
-  return changed && { ...changed, runs, seed, fastForward };
+  const { runs, seed } = subject.scenario;
+  return changed && { ...changed, runs, seed };
 }
 
 /** The default with `alternative` wherever it acted in these runs. Undefined if the file states all of those keys. */

@@ -81,11 +81,11 @@ function compileSuspect(subject: RemedySubject, change: Change | undefined, keys
       named.filter((other) => other !== key),
     );
   // A command can set these without an override.
-  const { runs, seed, fastForward } = subject.scenario;
+  const { runs, seed } = subject.scenario;
   return [
     {
       setting: describe(subject, { ...change, settings }, present),
-      scenario: { ...changed, runs, seed, fastForward },
+      scenario: { ...changed, runs, seed },
       actsRarely: change.relaxes?.actsRarely,
       larger: () => compileSuspect(subject, enlarged(change, SIZE_FACTORS.further), keys),
       narrower: () => (named.length > 1 ? named.toReversed().flatMap(without) : []),

@@ -26,9 +26,12 @@ interface UnchangedFile {
 /** The same for two scenarios that simulate the same. */
 export const identityOf = ({ sha256: _, assumed: __, ...simulated }: Scenario): string => JSON.stringify(simulated);
 
-function parseChanged({ source, options }: RemedySubject, settings: ChangeSettings): ParsedScenario {
+/** A command can choose whether the subject is fast-forwarded. A change is compared with it, and so gets the same method. */
+function parseChanged({ source, options, scenario }: RemedySubject, settings: ChangeSettings): ParsedScenario {
   const overrides = [...(options.overrides ?? []), ...settings];
-  return parseScenario(source, { ...options, overrides, variant: true });
+  const parsed = parseScenario(source, { ...options, overrides, variant: true });
+  const { fastForward } = scenario;
+  return parsed.ok && fastForward ? { ...parsed, scenario: { ...parsed.scenario, fastForward } } : parsed;
 }
 
 const files = new WeakMap<RemedySubject, UnchangedFile>();
