@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { whyFullLoad } from '../../../../src/simulation/shortcuts/incidents/sample/reduce-load.ts';
 import { runSample, type SampleOutcome } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
-import { PROBES, sampleOf, samplerOf, samplesIn, system } from './estimated.ts';
+import { PROBES, pilot, resultOf, sampleOf, samplerOf, samplesIn, system } from './estimated.ts';
 
 const RATE = 400;
 const SHARE = 0.125;
@@ -75,4 +75,12 @@ describe('a sample of a system with a queue', () => {
     expect(Math.abs(amounts.lost / (600 * RATE) - 1)).toBeLessThan(0.03);
     expect(simulated['users.call']).toBeLessThan((600 * RATE * SHARE) / 4);
   });
+});
+
+it('an estimate gives no interval for what a single sample of steady time decides', () => {
+  const [estimation] = pilot(queued({}));
+  expect(estimation.steady.map(({ samples }) => samples.length)).toEqual([1]);
+  const { meanBacklog, enqueued } = resultOf(estimation).summary.queues?.orders ?? {};
+  expect(meanBacklog?.mean).toBeGreaterThan(RATE * WORK_SECONDS);
+  expect([meanBacklog?.ci95, enqueued?.ci95]).toEqual([null, null]);
 });

@@ -4,6 +4,7 @@ import { meanOverRuns } from '../../../../engine/measure/aggregate-runs.ts';
 import { metricFamilies } from '../../../../engine/measure/metric-families.ts';
 import { type MetricFamily, type Sums, WITHOUT_TOTALS } from '../../../../engine/measure/metric-family.ts';
 import { policyMetricNames } from '../../../../scenario/compile/policy-metrics.ts';
+import { wholeOf } from '../sample/sample-amounts.ts';
 import type { Estimation } from './estimation.ts';
 
 export interface EstimatedService {
@@ -35,6 +36,11 @@ export function estimatedServices(estimation: Estimation): EstimatedService[] {
   });
 }
 
+/** Only a loss has an assumed variance (`spread.ts`), so the error of another amount is unknown if steady time has one sample of it. */
+const restsOnOneSample = (estimation: Estimation, amount: string): boolean =>
+  wholeOf(amount) === undefined &&
+  estimation.steady.some((level) => level.samples.length === 1 && estimation.mean(level, amount) !== 0);
+
 /** The families' sections of the summary. */
 export function familySections(estimation: Estimation): Record<string, Record<string, unknown>> {
   const sections: Record<string, Record<string, unknown>> = {};
@@ -43,7 +49,8 @@ export function familySections(estimation: Estimation): Record<string, Record<st
       const { low, high } = estimation.interval(amountOf(sum));
       const ends = [low, high].map((end) => Math.max(0, of({ ...sums, [sum]: end }))).sort((a, b) => a - b);
       // Samples that are all alike, or without the event, say nothing about the error.
-      return [name, { mean: Math.max(0, of(sums)), ci95: high > low ? ends : null }];
+      const hasInterval = high > low && !restsOnOneSample(estimation, amountOf(sum));
+      return [name, { mean: Math.max(0, of(sums)), ci95: hasInterval ? ends : null }];
     });
     const summary = {
       ...Object.fromEntries(values),
