@@ -129,10 +129,11 @@ export function outcomeText(
   if (collapses) return `${collapses.changed} of ${collapses.seeds} seeds collapse, instead of ${collapses.unchanged}`;
   if (lossRatio === 0) return isThinned ? `${none} seen` : none;
   if (lossRatio === 1) return 'no change';
-  const about = isThinned ? 'about ' : '';
-  if (!isOneOfMany && measure === 'requests') return `${about}${roughPercent(1 - availability)} fail`;
-  if (lossRatio >= 2) return `${about}${digits(lossRatio, 2)} times as bad`;
-  return about + (lossRatio > 1 ? `${wholePercent(lossRatio - 1)} worse` : `${wholePercent(1 - lossRatio)} ${less}`);
+  // A bound such as "> 99 %" is rough already.
+  const about = (text: string): string => (isThinned && /^\d/.test(text) ? `about ${text}` : text);
+  if (!isOneOfMany && measure === 'requests') return `${about(roughPercent(1 - availability))} fail`;
+  if (lossRatio >= 2) return about(`${digits(lossRatio, 2)} times as bad`);
+  return about(lossRatio > 1 ? `${wholePercent(lossRatio - 1)} worse` : `${wholePercent(1 - lossRatio)} ${less}`);
 }
 
 export const unlessClose = (text: string, isClose: boolean | undefined): string =>

@@ -10,7 +10,7 @@ import { CLEARLY_LESS } from './describe-cause.ts';
 import { type CauseEvidence, MATERIAL } from './evidence.ts';
 import { COSTLY_RUN, WORK } from './experiment-budget.ts';
 import { type LossPeriod, lossIn, wholeRun } from './loss-periods.ts';
-import { type LossRecord, thinningVarianceOf } from './loss-record.ts';
+import { type LossRecord, samplingVarianceOf } from './loss-record.ts';
 import { reseedingVarianceOf } from './reseeding-noise.ts';
 import type { ExperimentOutcome, ExperimentTask } from './run-experiment.ts';
 import { type ThinnedRun, type Thinning, thinnedRunOf, thinningFor } from './thinning.ts';
@@ -41,7 +41,8 @@ export function reproduces(
   const isAlike = (period: LossPeriod, varianceOfDraws: number): boolean => {
     const { loss } = period;
     const own = lossIn(period, control.lost);
-    const ofCounts = measure === 'time' ? 0 : loss + own + thinningVarianceOf(control, own);
+    const ofSamples = samplingVarianceOf(control, period.slots, own) + samplingVarianceOf(run, period.slots, loss);
+    const ofCounts = measure === 'time' ? 0 : loss + own + ofSamples;
     const allowed = Math.max(MATERIAL * loss, DEVIATIONS * Math.sqrt(ofCounts + varianceOfDraws));
     return Math.abs(own - loss) <= Math.min(allowed, Math.max(own, loss) / 2);
   };

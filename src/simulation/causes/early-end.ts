@@ -63,6 +63,7 @@ export function completedRun(run: RunResult, stop: Micros, { quiet, ended: usual
   const lost = counts.failed + counts.unknown - (run.errors[UNANSWERED] ?? 0);
   const incidents = run.incidents.filter(isBefore);
   const lostOverTime = run.lostOverTime && {
+    ...run.lostOverTime,
     lost: run.lostOverTime.lost.map((count, slot) => (slot < stopSlot ? count : 0)),
     ended: run.lostOverTime.ended.map((count, slot) => (slot < stopSlot ? count : usual[slot])),
     bursts: run.lostOverTime.bursts.filter(isBefore),

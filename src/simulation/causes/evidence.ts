@@ -14,7 +14,7 @@ import {
   voteOfSeeds,
 } from './effect-verdict.ts';
 import { type LossPeriod, lossIn, lossPeriodsOf } from './loss-periods.ts';
-import { type LossRecord, lostAtTrafficOf, thinningVarianceOf } from './loss-record.ts';
+import { type LossRecord, lostAtTrafficOf, samplingVarianceOf } from './loss-record.ts';
 import type { LossSource } from './loss-sources.ts';
 import { withoutSamplingError } from './other-harms.ts';
 import { reseedingVarianceOf } from './reseeding-noise.ts';
@@ -236,7 +236,7 @@ export class CauseEvidence {
       const counted = lossIn(period, made?.run.lost ?? []);
       // In a run with less traffic, each lost request stands for several.
       const ofTraffic = this.unit * loss * (counted > 0 ? Math.max(1, whole / counted) : 1);
-      const ofCounts = ofTraffic + (made === undefined ? 0 : thinningVarianceOf(made.run, loss));
+      const ofCounts = ofTraffic + (made === undefined ? 0 : samplingVarianceOf(made.run, period.slots, loss));
       const scale = mayOnlyReseed && counted > 0 ? loss / counted : 0;
       const ofDraws = scale * scale * lossIn(period, made?.variance ?? []);
       return { amount: factor * loss, ofCounts: factor * factor * ofCounts, ofDraws: factor * factor * ofDraws };

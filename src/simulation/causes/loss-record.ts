@@ -38,6 +38,8 @@ export interface ExaminedRun
     | 'activity'
   > {
   readonly availability: Partial<Pick<RunResult['availability'], 'time' | 'requests'>>;
+  /** The variance of the users' failures that were extrapolated from samples. Absent: none was. */
+  readonly samplingVariance?: number;
   /** Present for a search by a measure that is no availability. */
   readonly otherHarm?: OtherHarm;
   /** It is the run that the report draws. Default: the first. */
@@ -54,6 +56,8 @@ export function examinedPartOf(
 ): ExaminedRun {
   const { seed, events, virtualSeconds, incidents, lostRequests, lostOverTime, untouchedFaults, finalState } = run;
   const disturbances = run.overview?.disturbances;
+  const users = Object.values(run.fastForward?.clients ?? {}).filter(({ probe }) => !probe);
+  const samplingVariance = sum(users.map(({ failureVariance }) => failureVariance));
   return {
     seed,
     events,
@@ -65,6 +69,7 @@ export function examinedPartOf(
     finalState,
     activity: run.activity,
     availability: { time: run.availability.time, requests: run.availability.requests },
+    ...(samplingVariance > 0 && { samplingVariance }),
     ...(availabilityOfMeasure(measure) === undefined && { otherHarm: otherHarmOf(run, measure, expectations) }),
     isShown: run.overview !== undefined,
     // An overview with too many keeps a part of them, which is more than half of its limit.
@@ -95,30 +100,38 @@ export interface LossRecord extends Pick<RunResult, 'activity'>, Pick<OtherHarm,
     readonly share: number;
     /** The failures that one simulated failure stands for. */
     readonly weight: number;
-    /** The variance of all failures that were extrapolated. */
-    readonly variance: number;
   };
+  /** Present if failed requests were extrapolated from samples: those by slot, and the variance of them all. */
+  readonly extrapolated?: { readonly lost: readonly number[]; readonly variance: number };
 }
 
-/** What thinning adds to the variance of `loss`, a part of the run's loss. Any part may be the one that was extrapolated. */
-export const thinningVarianceOf = ({ thinned }: LossRecord, loss: number): number =>
-  thinned === undefined ? 0 : (thinned.weight - 1) * loss + Math.min(thinned.variance, loss * loss);
+/** What thinning and extrapolation add to the variance of `loss`, the run's loss in these slots. */
+export function samplingVarianceOf(
+  { thinned, extrapolated }: LossRecord,
+  slots: readonly number[],
+  loss: number,
+): number {
+  const ofThinning = thinned === undefined ? 0 : (thinned.weight - 1) * loss;
+  if (extrapolated === undefined) return ofThinning;
+  // The error of the samples may lie in any extrapolated part, but is no larger than that part.
+  const part = sum(slots.map((slot) => extrapolated.lost[slot]));
+  return ofThinning + Math.min(extrapolated.variance, part * part);
+}
 
 /** The record of a run that had `share` of the users' load, at the full load. */
-export function thinnedRecordOf(
-  record: LossRecord,
-  measure: LossMeasure,
-  share: number,
-  { fastForward }: Pick<RunResult, 'fastForward'>,
-): LossRecord {
+export function thinnedRecordOf(record: LossRecord, measure: LossMeasure, share: number): LossRecord {
   const weight = measure === 'time' ? 1 : 1 / share;
-  const users = Object.values(fastForward?.clients ?? {}).filter(({ probe }) => !probe);
+  const scaled = (counts: readonly number[]): number[] => counts.map((count) => weight * count);
+  const { extrapolated } = record;
   return {
     ...record,
-    lost: record.lost.map((count) => weight * count),
-    ended: record.ended.map((count) => weight * count),
+    lost: scaled(record.lost),
+    ended: scaled(record.ended),
     losses: record.losses.map((loss) => ({ ...loss, amount: weight * loss.amount })),
-    thinned: { share, weight, variance: weight * weight * sum(users.map(({ failureVariance }) => failureVariance)) },
+    thinned: { share, weight },
+    ...(extrapolated && {
+      extrapolated: { lost: scaled(extrapolated.lost), variance: weight * weight * extrapolated.variance },
+    }),
   };
 }
 
@@ -222,10 +235,13 @@ export function lossRecordOf(run: ExaminedRun, measure: LossMeasure): LossRecord
     return record(bySlot(losses, about), [], losses);
   }
   if (run.lostOverTime === undefined) return undefined;
-  const { lost, ended, bursts } = run.lostOverTime;
+  const { lost, ended, extrapolated, bursts } = run.lostOverTime;
   const losses = bursts.map(({ count, ...burst }) => ({ ...NO_SOURCE, ...burst, amount: count }));
   const counted = lost.map((count, slot) => (slot < slotAt(from, about) ? 0 : count));
-  return record(counted, ended, lossesFrom(from, losses));
+  return {
+    ...record(counted, ended, lossesFrom(from, losses)),
+    ...(extrapolated && { extrapolated: { lost: extrapolated, variance: run.samplingVariance ?? 0 } }),
+  };
 }
 
 /** A share of lost requests is taken from at least this many. */

@@ -97,11 +97,10 @@ function attempt(
   const stop = kernel?.now ?? Infinity;
   const isEarly = earlyEnd !== undefined && stop < scenario.duration;
   const examined = isEarly ? completedRun(result, stop, earlyEnd) : examinedPartOf(result, measure, scenario.expect);
-  const record = lossRecordOf(examined, measure);
-  if (thinned !== undefined) {
-    const share = thinned.reduced?.share ?? 1;
-    return { events: events(), ...(record && { record: thinnedRecordOf(record, measure, share, result) }) };
-  }
+  const counted = lossRecordOf(examined, measure);
+  const isPartial = thinned !== undefined || Boolean(result.fastForward?.extrapolatedSeconds);
+  const record = counted && isPartial ? thinnedRecordOf(counted, measure, thinned?.reduced?.share ?? 1) : counted;
+  if (thinned !== undefined) return { events: events(), ...(record && { record }) };
   // Without a timeout, the time after the measured period can be most of the work.
   const work = scenario.clients.some(({ timeout }) => timeout === Infinity) ? events() : result.events;
   return { events: work, ...(record && { record }), ...(!isEarly && { answer: answerOfRun(result) }) };

@@ -10,7 +10,8 @@ import {
   searchOfRuns,
 } from '../../../src/simulation/causes/cause-search.ts';
 import { reproduces } from '../../../src/simulation/causes/controls.ts';
-import { lossPeriodsOf } from '../../../src/simulation/causes/loss-periods.ts';
+import { CauseEvidence, difference } from '../../../src/simulation/causes/evidence.ts';
+import { lossPeriodsOf, wholeRun } from '../../../src/simulation/causes/loss-periods.ts';
 import { amountOf, type LossRecord } from '../../../src/simulation/causes/loss-record.ts';
 import { lossSourcesOf } from '../../../src/simulation/causes/loss-sources.ts';
 import { type ExperimentOutcome, runExperiment } from '../../../src/simulation/causes/run-experiment.ts';
@@ -103,7 +104,11 @@ describe('thinned experiments', () => {
     const basis = { measure: 'requests', isOneOfMany: true };
     const textOf = (lossRatio: number): string =>
       outcomeText({ seed: 1, availability: 1, lossRatio, isThinned: true }, basis);
-    expect([0, 0.25].map(textOf)).toEqual(['no failures seen', 'about 75 % fewer failures']);
+    expect([0, 0.001, 0.25].map(textOf)).toEqual([
+      'no failures seen',
+      '> 99 % fewer failures',
+      'about 75 % fewer failures',
+    ]);
   });
 });
 
@@ -148,6 +153,33 @@ faults: [{crash: leader of db, at: 20s, for: 10s}, {stop: web-1, at: 3min, for: 
 
   it('passes beside a much larger loss', () => expect(passes(2)).toBe(true));
   it('fails if that election is the whole loss', () => expect(passes(1)).toBe(false));
+});
+
+it('the error of samples is not taken for the effect of a source', () => {
+  // The release fails 8 % of the requests at any load. Each run extrapolates those from a sample, with an error of about 5 %.
+  const scenario = scenarioOf(`duration: 2h
+fastForward: always
+services:
+  web:
+    kind: pool
+    instances: 4
+    serviceTime: {exponential: 20ms}
+    autoscaler: {horizontal: {cpu: 50%}}
+    scaling: {min: 4, max: 12}
+    releases: [{at: 50min, bad: {errors: 8%, revertAfter: 10min}}]
+clients:
+  users: {target: web, arrivals: {schedule: [{rate: 320/s}, {at: 30min, rate: 640/s, for: 1h}]}, timeout: 2s, retry: none}`);
+  const run = runExperiment({ scenario, seed: 42, measure: 'requests', eventsMax: Infinity }).record as LossRecord;
+  const sources = lossSourcesOf(scenario);
+  const evidence = new CauseEvidence({ sources, unit: 1, isScripted: true, seeds: [42] });
+  evidence.add(42, [], run);
+  // 6 % of 30,000 failures are seven standard deviations of Poisson counts.
+  evidence.add(42, [0], { ...run, lost: run.lost.map((count) => 0.94 * count) });
+  evidence.add(42, [1], { ...run, lost: run.lost.map((count) => 0.5 * count) });
+  const verdicts = [0, 1].map(
+    (source) => evidence.effect(wholeRun(run), difference([], [source]), { urgency: 0 })?.verdict,
+  );
+  expect(verdicts).toEqual(['unconfirmed', 'confirmed']);
 });
 
 describe('another seed', () => {

@@ -41,6 +41,8 @@ export interface LossBurst extends SecondsSpan {
 export interface LostOverTime {
   readonly ended: readonly number[];
   readonly lost: readonly number[];
+  /** The part of `lost` that was extrapolated from samples. Absent: none. */
+  readonly extrapolated?: readonly number[];
   readonly bursts: readonly LossBurst[];
 }
 

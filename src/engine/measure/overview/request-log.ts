@@ -8,7 +8,7 @@ import { ANSWERED, INVOKED } from '../../kernel/observations/observation-columns
 import type { Trace } from '../../kernel/trace.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
 import { splitOver, windowsOf } from '../windows.ts';
-import type { RequestBin } from './overview-result.ts';
+import type { LostOverTime, RequestBin } from './overview-result.ts';
 
 const TICK_MAX: Micros = 100 * MILLISECOND;
 const TICKS_MIN = 2000;
@@ -31,6 +31,8 @@ export class RequestLog {
   /** The requests that ended after the period. */
   private readonly late = { ended: 0, lost: 0 };
   private readonly entries: Entry[] = [];
+  /** The extrapolated segments that have losses. */
+  private readonly extrapolated: Omit<Entry, 'ended'>[] = [];
   private readonly period: Period;
   private readonly windows: ReturnType<typeof windowsOf>;
   private readonly tick: Micros;
@@ -63,7 +65,9 @@ export class RequestLog {
     trace.subscribe('extrapolation', ({ from, time, requests }) => {
       for (const { caller, answered, failures } of requests) {
         const lost = failures.reduce((sum, { count }) => sum + count, 0);
-        if (caller.probe === ofProbes) this.addSkipped(from, time, answered + lost, lost);
+        if (caller.probe !== ofProbes) continue;
+        this.addSkipped(from, time, answered + lost, lost);
+        if (lost > 0) this.extrapolated.push({ start: from, end: time, lost });
       }
     });
   }
@@ -118,15 +122,19 @@ export class RequestLog {
   }
 
   /** The requests that ended, and those that were lost, in each of `count` equal parts of the period. */
-  bySlot(count: number): Record<'ended' | 'lost', number[]> {
+  bySlot(count: number): Omit<LostOverTime, 'bursts'> {
     const slots = windowsOf(this.period, count);
-    const [ended, lost] = [0, 0].map(() => new Array<number>(count).fill(0));
+    const [ended, lost, extrapolated] = [0, 0, 0].map(() => new Array<number>(count).fill(0));
     for (const entry of this.entries)
       splitOver(slots, entry.start, entry.end, (slot, share) => {
         ended[slot] += share * entry.ended;
         lost[slot] += share * entry.lost;
       });
-    return { ended, lost };
+    for (const segment of this.extrapolated)
+      splitOver(slots, segment.start, segment.end, (slot, share) => {
+        extrapolated[slot] += share * segment.lost;
+      });
+    return { ended, lost, ...(this.extrapolated.length > 0 && { extrapolated }) };
   }
 
   /** Bins that tile `[start, end)`. Each of `cuts` within it begins a bin. */
