@@ -24,6 +24,10 @@ export const isNews = (earlier: AnswerSize | undefined, { kind, losses }: Answer
   earlier?.kind !== kind ||
   losses.some((loss, i) => Math.max(loss, earlier.losses[i]) > NEWS_FACTOR * Math.min(loss, earlier.losses[i]));
 
+/** An estimate falls back to a bound while a newly found class has no sample. Such a bound says less than the rough answer before it. */
+export const isImpliedBy = (earlier: AnswerSize | undefined, { kind, losses }: AnswerSize): boolean =>
+  earlier?.kind === 'rough' && kind === 'bound' && losses.every((loss, i) => loss <= earlier.losses[i]);
+
 export function sizeOfResult(result: Result): AnswerSize {
   const { rough } = result;
   const kind = rough === undefined ? 'runs' : rough.isBound ? 'bound' : 'rough';

@@ -1,7 +1,7 @@
 /** Reports the best answer so far while a slow command goes on. It writes the report, renews it, and prints the answers that are news. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type AnswerSize, isNews } from '../../../report/early-answers.ts';
+import { type AnswerSize, isImpliedBy, isNews } from '../../../report/early-answers.ts';
 import { sayAside } from '../../process/line-aside.ts';
 import { cpuSecondsOfProcess } from './long-run-notice.ts';
 
@@ -89,7 +89,7 @@ export class EarlyReports {
       this.unwritten = (await this.paced('answer', offered)) ?? this.unwritten;
     }
     const answer = this.unwritten;
-    if (answer === undefined) return;
+    if (answer === undefined || isImpliedBy(this.printed, answer)) return;
     const isPrinted = isNews(this.printed, answer) || Boolean(answer.write && !this.printed?.write);
     if (!isPrinted && cpuSecondsOfProcess() < due.report) return;
     this.unwritten = undefined;

@@ -20,6 +20,8 @@ it('prints an answer again once it has changed by half or is of another kind, an
     ['rough', 10],
     ['rough', 14],
     ['rough', 16],
+    ['bound', 3],
+    ['rough', 16],
     ['rough', 10],
     ['remedy', 10],
     ['remedy', 10],
