@@ -70,6 +70,7 @@ const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   'one source': [blamesItsOnlySource],
   'several faults': [blamesItsCauses, drawsNothingEarly],
   'several sources': [findsItsCauses],
+  'busy sources': [findsItsCauses],
   settings: [namesItsSettings, namesItsDefaults],
   'lost data': [recoversFromBackups],
   anything: [],
@@ -102,7 +103,7 @@ function runAndCheck(experiment: Experiment): Verdict {
     if (experiment.conditions === 'fast-forward' && whyNoFastForward(parsed.scenario) !== undefined)
       return { isVacuous: true, findings: [] };
     const outcome = simulate(parsed.scenario, experiment.seed);
-    if (experiment.conditions === 'several sources' && !hasSeveralSources(outcome))
+    if (['several sources', 'busy sources'].includes(experiment.conditions) && !hasSeveralSources(outcome))
       return { isVacuous: true, findings: [] };
     const properties = [
       wellFormed,

@@ -5,6 +5,7 @@
 
 import fc from 'fast-check';
 import { addBandwidths } from './bandwidths.ts';
+import { drawBusySources } from './busy-sources.ts';
 import { addCallGraphs } from './call-graphs.ts';
 import { addBadRelease, addChanges } from './changes.ts';
 import { addAttemptLimits, addClientCrash, addClients, removeTimeouts } from './clients.ts';
@@ -77,6 +78,7 @@ const CONDITIONS = {
   'one source': { weight: 8, durationSeconds: 120, finish: addOneSource },
   'several faults': { weight: 4, durationSeconds: 120, finish: addSeveralFaults },
   'several sources': { weight: 0, durationSeconds: 120, finish: addSeveralSources },
+  'busy sources': { weight: 0, durationSeconds: 240, drawSystem: drawBusySources },
   settings: { weight: 0, durationSeconds: 180, tiers: 1, constraints: { harsh: true }, finish: addStrain },
   'lost data': {
     weight: 4,

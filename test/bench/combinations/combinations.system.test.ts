@@ -19,6 +19,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
   'one source': breadth({ ci: 1, full: 8 }),
   'several faults': breadth({ ci: 1, full: 8 }),
   'several sources': breadth({ ci: 1, full: 8 }),
+  'busy sources': breadth({ ci: 1, full: 2 }),
   settings: breadth({ ci: 1, full: 8 }),
   'lost data': breadth({ ci: 1, full: 8 }),
   anything: breadth({ ci: 2, full: 12 }),
