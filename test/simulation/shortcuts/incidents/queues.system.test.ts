@@ -80,7 +80,7 @@ describe('a sample of a system with a queue', () => {
 it('an estimate gives no interval for what a single sample of steady time decides', () => {
   const [estimation] = pilot(queued({}));
   expect(estimation.steady.map(({ samples }) => samples.length)).toEqual([1]);
-  const { meanBacklog, enqueued } = resultOf(estimation).summary.queues?.orders ?? {};
-  expect(meanBacklog?.mean).toBeGreaterThan(RATE * WORK_SECONDS);
-  expect([meanBacklog?.ci95, enqueued?.ci95]).toEqual([null, null]);
+  const orders = resultOf(estimation).summary.queues?.orders;
+  expect(orders?.meanBacklog?.mean).toBeGreaterThan(RATE * WORK_SECONDS);
+  expect([orders?.meanBacklog?.ci95, orders?.enqueued?.ci95]).toEqual([null, null]);
 });
