@@ -144,7 +144,7 @@ export interface StoreOperation {
    * only other replicas were asked.
    */
   waited: Micros;
-  /** The replica that was asked last, unless it has answered with a result. Only the attribution of failures uses it. */
+  /** The replica that was asked last, unless it has answered with a result. Only observers use it. */
   asked?: ProcessId;
   /** Its last attempt has timed out, but answers have lately taken as long. The next one should go to the same replica. */
   isUsuallySlow?: boolean;

@@ -24,6 +24,8 @@ export class CallerConnections {
   private readonly known = new Map<ProcessId, string>();
   /** The latest incarnation of each caller that reports its connections. */
   private readonly clients = new Map<ProcessId, StoreClient>();
+  /** The latest incarnation of every caller. */
+  private readonly all = new Map<ProcessId, StoreClient>();
   private readonly context: StoreContext;
   private readonly cluster: Cluster;
   private readonly replicas: ReplicaSet;
@@ -35,6 +37,7 @@ export class CallerConnections {
   }
 
   watch(caller: ProcessId, client: StoreClient): void {
+    this.all.set(caller, client);
     if (client.connections !== undefined) this.clients.set(caller, client);
   }
 
@@ -65,6 +68,18 @@ export class CallerConnections {
           this.reactionOf(caller, replica) === 'unanswered' && this.cluster.retransmissions(caller, replica) === 0,
       ),
     );
+  }
+
+  /**
+   * Whether an operation waits for a replica that is down, although another one leads. When it times out, its caller moves on to the
+   * next replica, and can thereby send further operations to the same dead one.
+   */
+  missLeader(): boolean {
+    const { cluster } = this;
+    const isDown = (process: ProcessId): boolean => !cluster.isRunning(cluster.nodeOf(process));
+    const isAstray = ([caller, client]: [ProcessId, StoreClient]): boolean =>
+      !isDown(caller) && client.waiting().some(({ asked }) => asked !== undefined && isDown(asked));
+    return this.replicas.leader() !== undefined && [...this.all].some(isAstray);
   }
 
   /** Names the replicas that callers keep to, where that is not the leader. Latency and load depend on them. */

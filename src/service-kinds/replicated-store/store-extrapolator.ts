@@ -63,7 +63,12 @@ export function storeExtrapolator(
   const mayDrawKeys = !hasLog && direct !== undefined && users.length === 1 && mayWriteKeys(world);
   return (context) => {
     const steady = mayDrawKeys && context.isSample ? withDrawnKeys(service, shards[0], direct, world) : service;
-    return { ...steadyStateExtrapolator(steady, world, context), skew };
+    // Operations that still go astray long after a failover belong to the steady state.
+    const followsFailover = (): boolean =>
+      kernel.now < context.disturbedAt() + NOTICED_WITHIN && shards.some(({ callers }) => callers.missLeader());
+    const callersLag = (): string | undefined =>
+      followsFailover() ? fastForwardMessages.formerLeader(spec.name) : steady.callersLag?.();
+    return { ...steadyStateExtrapolator({ ...steady, callersLag }, world, context), skew };
   };
 }
 

@@ -3,6 +3,7 @@ export const fastForwardMessages = {
   notConverged: (service: string) => `${service} is electing a leader, catching up or without a quorum`,
   rerouting: (service: string) => `a name or a proxy has yet to follow a change of ${service}`,
   silentReplica: (service: string) => `a caller had yet to send a request to a silent replica of ${service}`,
+  formerLeader: (service: string) => `callers of ${service} still asked a replica that was down`,
   missingWrites: (service: string) => `a replica of ${service} was down, and had to miss real writes`,
   startUpWork: (service: string) => `a server of ${service} was using CPU time for its start`,
   slowChecks: (service: string) => `the calls of the health checks of ${service} were close to their timeout`,

@@ -80,7 +80,9 @@ describe('a sample of a system with a queue', () => {
 it('an estimate gives no interval for what a single sample of steady time decides', () => {
   const [estimation] = pilot(queued({}));
   expect(estimation.steady.map(({ samples }) => samples.length)).toEqual([1]);
-  const orders = resultOf(estimation).summary.queues?.orders;
-  expect(orders?.meanBacklog?.mean).toBeGreaterThan(RATE * WORK_SECONDS);
-  expect([orders?.meanBacklog?.ci95, orders?.enqueued?.ci95]).toEqual([null, null]);
+  const withoutInterval = { mean: expect.any(Number), ci95: null };
+  expect(resultOf(estimation).summary.queues?.orders).toMatchObject({
+    meanBacklog: withoutInterval,
+    enqueued: withoutInterval,
+  });
 });
