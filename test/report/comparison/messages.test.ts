@@ -7,7 +7,7 @@ it('says when alerts are compared in extrapolated time', () => {
     const run = { 'alerts.perWeek': 1, 'cost.perYear': 1, extrapolatedSeconds: extrapolated };
     return answerNotes(compare([[run], [run], [run]], { metrics: [asked] }))[0]?.text ?? '';
   };
-  expect(notes('alerts.perWeek', 60)).toContain('--no-fast-forward');
+  expect(notes('alerts.perWeek', 60)).toContain('Use --no-fast-forward to compare such alerts');
   expect(notes('alerts.perWeek', 0)).toBe('');
-  expect(notes('cost.perYear', 60)).toBe('');
+  expect(notes('cost.perYear', 60)).toBe('Steady time was extrapolated; --no-fast-forward turns that off.');
 });

@@ -55,7 +55,11 @@ describe('the log of requests', () => {
     });
     script.operation('fail', 199, 205, USERS);
     script.trace.operations.flush();
-    expect(log.bySlot(4)).toEqual({ ended: [0, 3 + 60, 20 + 30, 10 + 1], lost: [0, 2, 6, 2 + 1] });
+    expect(log.bySlot(4)).toEqual({
+      ended: [0, 3 + 60, 20 + 30, 10 + 1],
+      lost: [0, 2, 6, 2 + 1],
+      extrapolated: [0, 0, 6, 2],
+    });
     expect(log.lostShare).toBe(11 / 124);
     expect([49, 51, 70, 120].map((second) => log.arrivals()[second])).toEqual([3, 0, 2, 1]);
   });
