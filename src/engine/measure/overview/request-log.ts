@@ -124,7 +124,9 @@ export class RequestLog {
   /** The requests that ended, and those that were lost, in each of `count` equal parts of the period. */
   bySlot(count: number): Omit<LostOverTime, 'bursts'> {
     const slots = windowsOf(this.period, count);
-    const [ended, lost, extrapolated] = [0, 0, 0].map(() => new Array<number>(count).fill(0));
+    const ended = new Array<number>(count).fill(0);
+    const lost = new Array<number>(count).fill(0);
+    const extrapolated = new Array<number>(count).fill(0);
     for (const entry of this.entries)
       splitOver(slots, entry.start, entry.end, (slot, share) => {
         ended[slot] += share * entry.ended;
