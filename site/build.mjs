@@ -81,7 +81,7 @@ const { small } = readOptions();
 try {
   const gallery = buildGallery(small);
   await buildPages(small, gallery);
-  cpSync(gallery, join(OUT, 'gallery'), { recursive: true, filter: (path) => !path.endsWith('.jsonl') });
+  cpSync(gallery, join(OUT, 'gallery'), { recursive: true, filter: (path) => !/\.(jsonl|files)$/.test(path) });
   const dead = deadLinks(OUT);
   if (dead.length > 0) throw new Error(`dead links:\n${dead.join('\n')}`);
   process.stdout.write(`Written   ${OUT}\n`);

@@ -89,6 +89,7 @@ export const TASKS = {
     const { measureRun } = await load('simulation/compare/measure-run');
     const { assembleComparison } = await load('simulation/compare/assemble-comparison');
     const { writeComparison } = await load('host/campaigns/compare/write-comparison');
+    const { OutputFolder } = await load('host/files/output/output-folder');
     return () => {
       const { scenarios } = loadVariants(sourceOf(file), overridesOfGrid(compare.vary, String), {});
       const runs = scenarios.flatMap((scenario, variant) =>
@@ -96,7 +97,7 @@ export const TASKS = {
       );
       const scenario = { name, description, sha256: '', text: '', overrides: [] };
       const context = { ...compare, axes: compare.vary, version: '0', scenario, scenarios, interrupted: false };
-      return writeComparison(folder, assembleComparison(runs, context), REPORT);
+      return writeComparison(new OutputFolder(folder), assembleComparison(runs, context), REPORT);
     };
   },
 
@@ -109,13 +110,15 @@ export const TASKS = {
     const { assembleEstimate } = await load('simulation/assemble-result');
     const { writeIncidents } = await load('host/files/write-incidents');
     const { writeReport } = await load('host/files/write-report');
+    const { OutputFolder } = await load('host/files/output/output-folder');
     return async () => {
       const [estimation] = followPlan(planEstimates([scenario], USUAL_GOAL));
       const { tasks, addTo } = planPictures(estimation, true);
       const context = { version: '0', interrupted: false, text: '', overrides: [] };
       const result = addTo(assembleEstimate(estimation, USUAL_GOAL.precision, context), tasks.map(simulatePicture));
-      const withIncidents = await writeIncidents(folder, result, estimation, { source: sourceOf(file), page: true });
-      await writeReport(folder, withIncidents, [], REPORT);
+      const output = new OutputFolder(folder);
+      const withIncidents = await writeIncidents(output, result, estimation, { source: sourceOf(file), page: true });
+      await writeReport(output, withIncidents, [], REPORT);
     };
   },
 };

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { deflateSync } from 'node:zlib';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { OutputFolder } from '../../src/host/files/output/output-folder.ts';
 import { readScene, writePlayground } from '../../src/host/files/write-playground.ts';
 import type { Scene } from '../../src/playground/embedded-data.ts';
 import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
@@ -69,9 +70,9 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
   beforeAll(async () => {
     browser = await launchBrowser();
     scenes = [...LESSONS, '03-log-repair'].map(sceneOf);
-    const file = join(temporaryFolder(), 'index.html');
-    await writePlayground(file, { version: '0', scenes });
-    url = pathToFileURL(file).href;
+    const folder = new OutputFolder(temporaryFolder());
+    await writePlayground(folder, 'index.html', { version: '0', scenes });
+    url = pathToFileURL(folder.pathOf('index.html')).href;
     page = await browser.newPage({ hasTouch: true, reducedMotion: 'reduce' });
     page.on('console', (message) => errors.push(message.text()));
     page.on('pageerror', (error) => errors.push(error.message));

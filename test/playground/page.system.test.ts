@@ -1,10 +1,11 @@
 /** The playground in a browser, from the file system, as people open it. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readSource } from '../../src/host/files/load-scenario.ts';
+import { OutputFolder } from '../../src/host/files/output/output-folder.ts';
 import { readScene, writePlayground } from '../../src/host/files/write-playground.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { buildSimulation } from '../../src/simulation/build-simulation.ts';
@@ -32,7 +33,7 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
     const found = read.ok ? readScene(read.source) : undefined;
     if (!found?.ok) throw new Error(`${SCENE} is not valid`);
     file = join(temporaryFolder(), 'index.html');
-    await writePlayground(file, { version: '0.1.0', scenes: [found.scene] });
+    await writePlayground(new OutputFolder(dirname(file)), 'index.html', { version: '0.1.0', scenes: [found.scene] });
   });
 
   afterAll(() => browser?.close());
@@ -145,7 +146,7 @@ clients: {${Array.from({ length: clients }, client).join(', ')}}
     const found = readScene({ name: 'clients.yaml', text, sha256: '' });
     if (!found.ok) throw new Error(JSON.stringify(found));
     const own = join(temporaryFolder(), 'index.html');
-    await writePlayground(own, { version: '0.1.0', scenes: [found.scene] });
+    await writePlayground(new OutputFolder(dirname(own)), 'index.html', { version: '0.1.0', scenes: [found.scene] });
     const page = await browser.newPage();
     await page.goto(pathToFileURL(own).href);
     await page.locator(`.caller[aria-label^="client c${clients - 1} write"]`).waitFor();

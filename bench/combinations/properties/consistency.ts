@@ -3,6 +3,7 @@ import { metricInfo } from '../../../src/engine/measure/metric-info.ts';
 import { metricsOf } from '../../../src/engine/measure/metrics.ts';
 import { replacePercentile } from '../../../src/engine/measure/percentiles.ts';
 import { summarize } from '../../../src/engine/measure/summarize.ts';
+import { resultChartNames } from '../../../src/report/chart-names.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { type Outcome, unansweredOfUsers } from '../simulate.ts';
@@ -14,6 +15,8 @@ export function wellFormed({ run, result, metrics }: Outcome): Finding[] {
   const summary = renderSummary(result, { color: false, width: 100 });
   const charts = allCharts(result, [run]);
   const nans = Object.entries({ run, result, charts }).flatMap(([name, value]) => findNaN(value, name) ?? []);
+  const declared = new RegExp(`^(${resultChartNames()})$`);
+  const undeclared = charts.filter(({ name }) => !declared.test(name));
   const garbled = summary.split('\n').filter((line) => /NaN|undefined|Infinity|\[object/.test(line));
   const outOfRange = [...metrics].filter(
     ([name, value]) =>
@@ -22,6 +25,7 @@ export function wellFormed({ run, result, metrics }: Outcome): Finding[] {
   return [
     ...nans.map((detail) => ({ property: 'no value is NaN', detail })),
     ...garbled.map((detail) => ({ property: 'the summary is readable', detail })),
+    ...undeclared.map(({ name }) => ({ property: 'the name of each chart is known before the run', detail: name })),
     ...outOfRange.map(([name, value]) => ({
       property: 'metrics are within their range',
       detail: `${name} is ${value}`,

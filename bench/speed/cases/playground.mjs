@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { readSource } from '../../../dist/host/files/load-scenario.js';
+import { OutputFolder } from '../../../dist/host/files/output/output-folder.js';
 import { readScene, writePlayground } from '../../../dist/host/files/write-playground.js';
 
 export const CHROMIUM = ['/usr/bin/chromium-headless-shell'].find(existsSync) ?? '/usr/bin/chromium';
@@ -88,7 +89,7 @@ export async function run({ subject, scenario = SCENARIO }) {
     const { source } = readSource(scenario);
     const file = join(folder, 'index.html');
     const { scene } = readScene(source);
-    await writePlayground(file, { version: '0', scenes: [scene], isEditable: true });
+    await writePlayground(new OutputFolder(folder), 'index.html', { version: '0', scenes: [scene], isEditable: true });
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
     await page.goto(
       `${pathToFileURL(file).href}${scene.lab ? '#lab=0&guess=-1' : subject === 'first picture' ? '' : '#time=2'}`,

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
+import { OutputFolder } from '../../../dist/host/files/output/output-folder.js';
 import { writePlayground } from '../../../dist/host/files/write-playground.js';
 import { loadLab } from '../../../dist/host/plugins/load-lab.js';
 import { CHROMIUM, run as runPlayground } from './playground.mjs';
@@ -30,7 +31,12 @@ export async function run({ name }) {
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
   try {
     const file = join(folder, 'index.html');
-    await writePlayground(file, { version: '0', scenes: [], protocolLabs: [await loadLab(name)], isEditable: true });
+    await writePlayground(new OutputFolder(folder), 'index.html', {
+      version: '0',
+      scenes: [],
+      protocolLabs: [await loadLab(name)],
+      isEditable: true,
+    });
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
     await page.goto(pathToFileURL(file).href);
     await page.waitForSelector('.cm-content');

@@ -1,7 +1,6 @@
 /** `fivenines explore FILE`: tries every order of events within bounds, on the protocol's own code. */
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
@@ -17,13 +16,12 @@ import { type ExplorationSubject, storeSubject, systemSubject } from '../../host
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
 import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
 import { last, loadNamedPlugins, oneWord } from '../../host/commands/parts/options.ts';
-import { labelFiles } from '../../host/commands/parts/output-folders.ts';
 import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
-import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
+import { foldersOf, holdResultFolders } from '../../host/commands/parts/result-folders.ts';
 import { warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { explain } from '../../host/files/input.ts';
 import { loadScenario } from '../../host/files/load-scenario.ts';
-import { writeFileWhole } from '../../host/files/write-file.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -41,7 +39,7 @@ import {
   type ExploreOptionValues,
   readExploreOptions,
 } from '../explore/explore-arguments.ts';
-import { exploreReplayCommand } from '../explore/replay-command.ts';
+import { exploreReplay } from '../explore/replay-command.ts';
 import { interruptSignal } from '../interrupt.ts';
 import { createStatusLine } from '../terminal.ts';
 
@@ -132,16 +130,16 @@ async function exploreFile(args: ExploreArguments): Promise<void> {
     process.exitCode = replayFile(replay, subject, args.json);
     return;
   }
-  const folder = out ?? usualFolder('explore', labelFiles([args.file])[0]);
+  const [folder] = foldersOf('explore', [args.file], { out });
   const signal = interruptSignal();
-  const release = await holdResultFolders('explore', [folder], signal);
+  const release = await holdResultFolders('explore', [{ folder, names: ['explore.json'] }], signal);
   try {
     const memoryBytes = limits.memoryBytes ?? defaultMemoryBytes();
     const exploration = await searchWithProgress(subject, { ...limits, memoryBytes }, signal);
     await report(exploration, subject, folder, memoryBytes, args);
     process.exitCode = exitCodeOf(exploration);
   } catch (error) {
-    throw isRefusal(error) ? error : explainFailure(error, folder);
+    throw isRefusal(error) ? error : explainFailure(error, folder.path);
   } finally {
     release();
   }
@@ -170,13 +168,13 @@ async function searchWithProgress(
 async function report(
   exploration: Exploration,
   subject: ExplorationSubject,
-  folder: string,
+  folder: OutputFolder,
   memoryBytes: number,
   args: ExploreArguments,
 ): Promise<void> {
   const version = packageVersion();
   const text = describeExploration(exploration);
-  const replayOf = (transcript: string): string => exploreReplayCommand(args, transcript);
+  const replayOf = exploreReplay(args);
   const files =
     exploration.verdict === 'broken'
       ? await writeCounterexample(folder, {
@@ -188,7 +186,7 @@ async function report(
         })
       : undefined;
   const json = `${JSON.stringify({ schema: SCHEMA, version, ...exploration, files }, null, 2)}\n`;
-  writeFileWhole(join(folder, 'explore.json'), json);
+  folder.write('explore.json', json);
   if (args.json) {
     process.stdout.write(json);
     return;

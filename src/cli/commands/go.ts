@@ -1,11 +1,11 @@
 /** `fivenines go test`: runs a Go package's own tests once for each seed, on the virtual clock. */
-import { rmSync } from 'node:fs';
 import type { CommandModule } from 'yargs';
 import type { Journal } from '../../host/campaigns/journal/journal.ts';
 import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
 import { holdFolders } from '../../host/commands/parts/output-folders.ts';
+import { campaignNames } from '../../host/commands/parts/planned-names.ts';
 import { noteShard } from '../../host/commands/parts/sharding.ts';
-import { writeFileWhole } from '../../host/files/write-file.ts';
+import type { PlannedName } from '../../host/files/output/output-folder.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import { ProgramError } from '../../programs/messages.ts';
 import { buildTests } from '../../runners/go-test/build-tests.ts';
@@ -16,12 +16,11 @@ import { isSelectedBy } from '../../runners/go-test/split-pattern.ts';
 import { type GoRunRecord, TestResults } from '../../runners/go-test/test-results.ts';
 import { isFailure, sharePackages } from '../../runners/go-test/test-tasks.ts';
 import { GO_OPTIONS, type GoArguments, type GoRequest, readGoRequest, settingWords } from '../go/go-arguments.ts';
-import { openGoJournal } from '../go/go-journal.ts';
+import { GO_JOURNAL, openGoJournal } from '../go/go-journal.ts';
 import {
-  filesFolderOf,
+  filePrefixOf,
   type GoSummary,
   keptPathOf,
-  logFileOf,
   replayOf,
   summaryJson,
   summaryText,
@@ -47,11 +46,12 @@ export const goCommand: CommandModule<object, GoArguments> = {
       throw error instanceof ProgramError ? new UsageError(error.message) : error;
     });
     const signal = interruptSignal();
-    const release = await holdFolders([request.folder], signal);
+    const names = campaignNames(request, GO_JOURNAL, plannedFailures(found, request, args.keepFiles));
+    const release = await holdFolders([{ folder: request.folder, names }], signal);
     try {
       process.exitCode = await testSeeds(found, request, args, signal);
     } catch (error) {
-      throw explainFailure(error, request.folder);
+      throw explainFailure(error, request.folder.path);
     } finally {
       release();
     }
@@ -98,7 +98,7 @@ async function testSeeds(
   if (shard !== undefined) {
     const failed = all.filter(({ counts }) => counts.failed > 0);
     const failures = Object.fromEntries(failed.map(({ test, counts }) => [titleOf(summary, test), counts.failed]));
-    return tellShard(folder, shard, {
+    return tellShard(folder.path, shard, {
       runs: countRuns(all),
       of: all.length * seeds.length,
       interrupted: signal.aborted,
@@ -144,16 +144,27 @@ async function runWithProgress(summary: GoSummary, seeds: readonly number[], opt
   }
 }
 
+/** What `writeFailures` may write. The names of a test's own files are known only from an earlier command. */
+function plannedFailures(found: FoundTests, { folder, seeds }: GoRequest, keepsFiles: boolean): PlannedName[] {
+  const prefixes = found.all.map(({ test }) => RegExp.escape(filePrefixOf(found, test)));
+  const ownName = new RegExp(`^(?:${prefixes.join('|')})(\\d+)(\\.log$${keepsFiles ? '|-files/' : ''})`);
+  const wanted = new Set(seeds);
+  const isOwn = (name: string): boolean => wanted.has(Number(ownName.exec(name)?.[1]));
+  return [{ subfolder: '.', files: { test: isOwn } }, ...folder.listed(ownName).filter(isOwn)];
+}
+
 /** Saves the output of each test's first failure, and its files if they are wanted. */
 function writeFailures(summary: GoSummary): void {
   for (const { test, shown } of summary.all) {
     if (shown?.output === undefined || !isFailure(shown)) continue;
     const stacks = shown.leakedStacks === undefined ? '' : `${goTestMessages.leaked}\n\n${shown.leakedStacks}`;
-    writeFileWhole(logFileOf(summary, test, shown.seed), shown.output + stacks);
+    const { folder } = summary;
+    const stem = `${filePrefixOf(summary, test)}${shown.seed}`;
+    folder.write(`${stem}.log`, shown.output + stacks);
+    folder.removeEarlier(new RegExp(`^${RegExp.escape(stem)}-files/`));
     if (!summary.keepsFiles) continue;
-    const folder = filesFolderOf(summary, test, shown.seed);
-    rmSync(folder, { recursive: true, force: true });
-    for (const [path, content] of Object.entries(shown.files ?? {})) writeFileWhole(keptPathOf(folder, path), content);
+    for (const [path, content] of Object.entries(shown.files ?? {}))
+      folder.write(keptPathOf(`${stem}-files`, path), content);
   }
 }
 

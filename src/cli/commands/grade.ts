@@ -5,7 +5,7 @@ import { exportsName } from '../../algorithms/one-function/source.ts';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { ClassTable } from '../../host/campaigns/grade/class-table.ts';
-import { GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
+import { GRADE_JOURNAL, GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
 import { type Grade, gradeSolutions } from '../../host/campaigns/grade/grade-solutions.ts';
 import { currentBuild } from '../../host/commands/parts/command-line.ts';
 import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
@@ -17,17 +17,17 @@ import {
   severalWords,
   wholeNumber,
 } from '../../host/commands/parts/options.ts';
-import { labelFiles } from '../../host/commands/parts/output-folders.ts';
-import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
+import { foldersOf, holdResultFolders } from '../../host/commands/parts/result-folders.ts';
 import { findHandIns, type HandIn, type HandInSearch } from '../../host/files/find-solutions.ts';
 import { explain } from '../../host/files/input.ts';
+import { partialName } from '../../host/files/output/previous-results.ts';
 import { loopLimitSeconds } from '../../host/plugins/endless-loop.ts';
 import { loadLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
 import { sayAside } from '../../host/process/line-aside.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import { DEFAULT_LAB_RUNS, type ProtocolLab } from '../../search/protocols/lab/protocol-lab.ts';
-import { describeClass, describeOne } from '../grade/report-grades.ts';
-import { updateTable } from '../grade/update-table.ts';
+import { describeClass, describeOne, VERDICTS_FILE } from '../grade/report-grades.ts';
+import { requireOwnTable, updateTable } from '../grade/update-table.ts';
 import { interruptSignal } from '../interrupt.ts';
 import { createStatusLine } from '../terminal.ts';
 
@@ -99,7 +99,7 @@ function readOptions(args: GradeArguments) {
     runs: wholeNumber('runs', last(args.runs), 1, RUNS_MAX),
     seed: wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER) ?? 1,
     jobs: jobsOption(args.jobs),
-    folder: out ?? usualFolder('grade', labelFiles([args.lab])[0]),
+    folder: foldersOf('grade', [args.lab], { out })[0],
   };
 }
 
@@ -109,11 +109,13 @@ async function grade(args: GradeArguments): Promise<void> {
   const runs = wanted ?? lab.runs ?? DEFAULT_LAB_RUNS;
   requireHandIns(args.solutions, lab);
   const signal = interruptSignal();
-  const release = await holdResultFolders('grade', [folder], signal);
+  const names = [GRADE_JOURNAL, partialName(VERDICTS_FILE)];
+  const release = await holdResultFolders('grade', [{ folder, names }], signal);
   const line = createStatusLine();
   try {
+    requireOwnTable(folder);
     const journal = new GradeJournal(folder, { labFile, seed, runs, build: currentBuild() });
-    const table = new ClassTable(journal.updates);
+    const table = new ClassTable(journal.updates, (page) => folder.canWrite(page));
     const given = readHandIns(args.solutions, lab, { warn, classes: [...table.given] });
     const onProgress = (finished: number, made: number): void =>
       line.update(`${finished} of ${given.length} judged · ${formatCount(made)} runs in progress`);
@@ -139,7 +141,7 @@ async function grade(args: GradeArguments): Promise<void> {
     process.stdout.write(`${lines.map((text) => replaceHidden(text)).join('\n')}\n`);
     process.exitCode = exitCodeOf(all.map((each) => each.grade));
   } catch (error) {
-    throw explainFailure(error, folder);
+    throw explainFailure(error, folder.path);
   } finally {
     release();
   }

@@ -6,8 +6,9 @@ import { driveRuns } from '../../host/campaigns/hunt/drive-runs.ts';
 import { openWorkerPool } from '../../host/campaigns/threads/worker-pool.ts';
 import { EXIT, explainFailure } from '../../host/commands/parts/exit.ts';
 import { last, wholeNumber } from '../../host/commands/parts/options.ts';
-import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
-import { commandText, wordsWithout } from '../../host/process/command-text.ts';
+import { holdResultFolders, resultFiles, usualFolder } from '../../host/commands/parts/result-folders.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
+import { wordsWithout } from '../../host/process/command-text.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import { isGo, loadExecutable } from '../../programs/load-executable.ts';
 import { ProgramError } from '../../programs/messages.ts';
@@ -55,10 +56,10 @@ export const maelstromCommand: CommandModule<object, MaelstromArguments> = {
     const first = wholeNumber('seed', last(flags.seed), 0, 2 ** 31) as number;
     const count = wholeNumber('test-count', last(flags['test-count']), 1, 1_000_000) as number;
     const threads = Math.min(count, wholeNumber('jobs', last(flags.jobs), 1, JOBS_MAX) ?? availableParallelism());
-    const folder = last(flags.out) || usualFolder('maelstrom', options.workload);
+    const folder = new OutputFolder(last(flags.out) || usualFolder('maelstrom', options.workload));
     if (isGo(options.bin)) await buildOnce(options.bin);
     const signal = interruptSignal();
-    const release = await holdResultFolders('maelstrom', [folder], signal);
+    const release = await holdResultFolders('maelstrom', [{ folder, names: resultFiles('maelstrom') }], signal);
     const worker = new URL('./maelstrom-worker.js', import.meta.url);
     const pool = openWorkerPool<TestTask, TestAnswer>(worker, { threads, plugins: [] });
     const overdue = new AbortController();
@@ -83,14 +84,14 @@ export const maelstromCommand: CommandModule<object, MaelstromArguments> = {
         ...tests,
         options,
         isInterrupted: signal.aborted,
-        command: commandText([...words, '--seed', String(tests.shown.seed)]),
+        words: [...words, '--seed', String(tests.shown.seed)],
       };
       await writeReport(report, folder);
       process.stderr.write(logText(tests.recorded, flags));
-      process.stdout.write(flags.json ? resultsJson(report) : summaryText(report, folder));
+      process.stdout.write(flags.json ? resultsJson(report) : summaryText(report, folder.path));
       process.exitCode = signal.aborted ? EXIT.interrupted : exitCodeOf(tests.results);
     } catch (error) {
-      if (!overdue.signal.aborted) throw explainFailure(error, folder);
+      if (!overdue.signal.aborted) throw explainFailure(error, folder.path);
       process.exitCode = EXIT.interrupted;
     } finally {
       release();

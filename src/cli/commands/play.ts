@@ -16,11 +16,12 @@ import {
   quantityOption,
   wholeNumber,
 } from '../../host/commands/parts/options.ts';
-import { holdFolders, labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { folderForFile, holdFolders } from '../../host/commands/parts/output-folders.ts';
 import { reportProblems, reportWarnings } from '../../host/commands/parts/report-problems.ts';
 import { useOfFiles, warnOfUnusedPlugins } from '../../host/commands/parts/unused-input.ts';
 import { BundleError } from '../../host/files/bundle-engine.ts';
 import { readSource } from '../../host/files/load-scenario.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { type ReadScene, readScene, readScenes, writePlayground } from '../../host/files/write-playground.ts';
 import { loadLab, namesLab, SHIPPED_LABS } from '../../host/plugins/load-lab.ts';
 import { packagePlace, packageVersion } from '../../host/process/package-version.ts';
@@ -28,6 +29,7 @@ import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scene } from '../../playground/embedded-data.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 
+const PAGE = 'index.html';
 const SCENES = ['scenarios/scenes', 'scenarios/labs'];
 
 const OPTIONS = {
@@ -74,12 +76,16 @@ async function play(args: PlayArguments): Promise<void> {
     return;
   }
   if (file === undefined) await warnOfUnusedPlugins(args, { takesAll: true });
-  const folder = last(args.out) ?? join('reports', 'play', file === undefined ? 'scenes' : labelFiles([file])[0]);
-  if (folder === '') throw new UsageError('--out takes a folder name');
-  const release = await holdFolders([folder]);
+  const out = last(args.out);
+  if (out === '') throw new UsageError('--out takes a folder name');
+  const folder =
+    out === undefined
+      ? folderForFile(file ?? 'scenes', (label) => join('reports', 'play', label))
+      : new OutputFolder(out, file);
+  const release = await holdFolders([{ folder, names: [PAGE] }]);
   try {
-    const page = join(folder, 'index.html');
-    await writePlayground(page, {
+    const page = folder.pathOf(PAGE);
+    await writePlayground(folder, PAGE, {
       version: packageVersion(),
       scenes,
       start: { seed, time },
@@ -89,7 +95,7 @@ async function play(args: PlayArguments): Promise<void> {
     });
     process.stdout.write(`Written   ${page}\nOpen      ${pathToFileURL(resolve(page)).href}\n`);
   } catch (error) {
-    throw error instanceof BundleError ? new UsageError(error.message) : explainFailure(error, folder);
+    throw error instanceof BundleError ? new UsageError(error.message) : explainFailure(error, folder.path);
   } finally {
     release();
   }

@@ -1,8 +1,8 @@
 /** `fivenines report FOLDER`: draws the page and the charts of a stored result again, without simulating. */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { CommandModule } from 'yargs';
-import { drawComparison } from '../../host/campaigns/compare/write-comparison.ts';
+import { DRAWN_FILES, drawComparison, plannedComparison } from '../../host/campaigns/compare/write-comparison.ts';
 import {
   damaged,
   readStoredReport,
@@ -16,7 +16,9 @@ import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
 import { choices, last, oneWord, PAGE_OPTION } from '../../host/commands/parts/options.ts';
 import { holdFolders } from '../../host/commands/parts/output-folders.ts';
 import { PLOT_OPTION, readStoredPlots } from '../../host/commands/parts/plot-option.ts';
-import { CHART_FORMATS, type ChartFormat, drawResult } from '../../host/files/write-report.ts';
+import { OutputFolder, type PlannedName } from '../../host/files/output/output-folder.ts';
+import { CHART_FORMATS, type ChartFormat } from '../../host/files/write-charts.ts';
+import { drawResult, plannedDrawing } from '../../host/files/write-report.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 
@@ -57,7 +59,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
 async function redraw(args: ReportArguments): Promise<string> {
   const formats = choices('charts', last(args.charts) ?? 'svg,csv', CHART_FORMATS);
   const stored = readStoredReport(args.folder, packageVersion());
-  const draw = drawer(stored, args, formats);
+  const { names, draw } = planDrawing(stored, args, formats);
   const out = last(args.out) ?? join(dirname(stored.file), 'report');
   if (out === '') throw new UsageError('--out takes a folder name');
   const taken = STORED_NAMES.find((name) => existsSync(join(out, name)));
@@ -66,12 +68,13 @@ async function redraw(args: ReportArguments): Promise<string> {
       `${out} holds a stored ${taken}, whose report would be overwritten: choose another folder with --out`,
     );
   }
-  const release = await holdFolders([out]);
+  const folder = new OutputFolder(out, stored.file);
+  const release = await holdFolders([{ folder, names }]);
   try {
-    // The charts of an earlier call may show other runs. A folder that the user names may hold the user's own files.
-    if (args.out === undefined) rmSync(join(out, 'charts'), { recursive: true, force: true });
-    await draw(out);
-    return args.page ? join(out, 'index.html') : out;
+    // The files of an earlier call may show another result.
+    folder.removeEarlier(DRAWN_FILES);
+    await draw(folder);
+    return args.page ? folder.pathOf('index.html') : out;
   } catch (error) {
     // The check of the file does not reach every optional section.
     throw error instanceof TypeError ? damaged(stored.file, `it cannot be drawn (${error.message})`) : error;
@@ -80,19 +83,21 @@ async function redraw(args: ReportArguments): Promise<string> {
   }
 }
 
-/** Checks the options against the stored file, and returns the function that writes the report into a folder. */
-function drawer(
-  stored: StoredReport,
-  { plot, page }: ReportArguments,
-  formats: readonly ChartFormat[],
-): (out: string) => Promise<boolean> {
+interface Drawing {
+  readonly names: readonly PlannedName[];
+  draw(folder: OutputFolder): Promise<boolean>;
+}
+
+/** Checks the options against the stored file. */
+function planDrawing(stored: StoredReport, { plot, page }: ReportArguments, formats: readonly ChartFormat[]): Drawing {
   if ('comparison' in stored) {
     const { comparison } = stored;
-    const plots = readStoredPlots(
-      plot,
-      comparison.metrics.map(({ name }) => name),
-    );
-    return (out) => drawComparison(out, comparison, { formats, plots, page });
+    const metrics = comparison.metrics.map(({ name }) => name);
+    const files = { formats, plots: readStoredPlots(plot, metrics), page };
+    return {
+      names: plannedComparison(files, { metrics, hasChanges: comparison.changes !== undefined }),
+      draw: (folder) => drawComparison(folder, comparison, files),
+    };
   }
   if (plot !== undefined)
     throw new UsageError(`--plot needs a comparison, and ${stored.file} is the result of one scenario`);
@@ -102,5 +107,8 @@ function drawer(
       `fivenines: charts of single runs are left out: they need the runs.jsonl that belongs to ${stored.file}\n`,
     );
   }
-  return (out) => drawResult(out, stored.result, runs ?? [], { formats, page });
+  return {
+    names: plannedDrawing({ formats, page }),
+    draw: (folder) => drawResult(folder, stored.result, runs ?? [], { formats, page }),
+  };
 }

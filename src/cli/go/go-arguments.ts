@@ -4,6 +4,7 @@ import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { isOwn, type Shard } from '../../host/campaigns/shards/shard.ts';
 import { type ArgumentsOf, flag, jobsOption, last, wholeNumber } from '../../host/commands/parts/options.ts';
 import { readShard, SHARD_OPTION, type ShardArguments, shardFolder } from '../../host/commands/parts/sharding.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import type { BuildOptions } from '../../runners/go-test/build-tests.ts';
 import { goTestMessages } from '../../runners/go-test/messages.ts';
@@ -63,7 +64,7 @@ export interface GoRequest {
   readonly seeds: readonly number[];
   readonly threads: number;
   readonly shard: Shard | undefined;
-  readonly folder: string;
+  readonly folder: OutputFolder;
 }
 
 const DEFAULTS = { seeds: 100, timeout: '10m', parallel: 8, steps: 1_000_000_000 };
@@ -113,7 +114,7 @@ export function readGoRequest(args: GoArguments): GoRequest {
     seeds: Array.from({ length: count }, (_, i) => (first ?? 1) + i).filter((_, i) => isOwn(shard, i)),
     threads: jobsOption(args.jobs),
     shard,
-    folder: last(args.out) || shardFolder(whole, shard),
+    folder: new OutputFolder(last(args.out) || shardFolder(whole, shard)),
   };
 }
 

@@ -13,7 +13,7 @@ import { checkFinished, checkMerging } from '../../host/commands/parts/sharding.
 import type { GoRunRecord, TestResults } from '../../runners/go-test/test-results.ts';
 import type { GoArguments, GoRequest } from './go-arguments.ts';
 
-const FILE = 'runs.jsonl';
+export const GO_JOURNAL = 'runs.jsonl';
 
 /** Adds the runs that may be reused to `all`. Throws a UsageError if shards do not fit or have not finished. */
 export function openGoJournal(
@@ -29,9 +29,9 @@ export function openGoJournal(
     if (resume && isWrittenBy(header, currentBuild()) && wanted.has(seed)) byKey.get(key)?.add(seed, run);
   };
   if (merging !== undefined) {
-    checkMerging(merging, patterns.join(' '), [...byKey.keys()], folder);
+    checkMerging(merging, patterns.join(' '), [...byKey.keys()], folder.path);
     for (const shard of merging.shards)
-      for (const { record, header } of readRecords(join(shard.folder, FILE))) take(record, header);
+      for (const { record, header } of readRecords(join(shard.folder, GO_JOURNAL))) take(record, header);
     const lacks = (seed: number): boolean =>
       all.some((each) => !each.verdicts.has(seed) && each.counts.unsupported === 0);
     checkFinished(
@@ -40,10 +40,10 @@ export function openGoJournal(
       'seeds',
     );
   }
-  const journal = openJournal(join(folder, FILE), { fivenines: 'go test', ...currentBuild() }, take);
+  const journal = openJournal(folder, GO_JOURNAL, { fivenines: 'go test', ...currentBuild() }, take);
   if (resume && journal.bytes > 0 && all.every(({ verdicts }) => verdicts.size === 0))
     process.stderr.write(
-      `--resume: ${join(folder, FILE)} has no runs of this code with these flags, so all seeds run\n`,
+      `--resume: ${folder.pathOf(GO_JOURNAL)} has no runs of this code with these flags, so all seeds run\n`,
     );
   return journal;
 }

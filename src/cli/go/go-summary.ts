@@ -1,6 +1,7 @@
 /** What `fivenines go test` prints and writes. */
-import { join } from 'node:path';
+import { posix } from 'node:path';
 import { formatCount, formatDuration } from '../../core/units/format-quantity.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { commandText, wordsWith } from '../../host/process/command-text.ts';
 import type { OmittedFile } from '../../runners/go-test/build-tests.ts';
 import { goTestMessages } from '../../runners/go-test/messages.ts';
@@ -13,7 +14,7 @@ export interface GoSummary {
   readonly all: readonly TestResults[];
   /** With their selected tests only. */
   readonly omitted: readonly OmittedFile[];
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly settings: TestSettings;
   /** See `settingWords`. */
   readonly words: readonly string[];
@@ -34,19 +35,20 @@ export const replayOf = (test: GoTest, seed: number, words: readonly string[]): 
 export const titleOf = ({ all }: Pick<GoSummary, 'all'>, test: Omit<GoTest, 'pattern'>): string =>
   all.every((each) => each.test.package === test.package) ? test.name : `${test.package} ${test.name}`;
 
-export const logFileOf = (summary: GoSummary, test: GoTest, seed: number): string =>
-  join(
-    summary.folder,
-    `${titleOf(summary, test)
-      .replace(/^[./ ]+/, '')
-      .replace(/[/ :]/g, '-')}-seed-${seed}.log`,
-  );
+/** The start of the names of a test's files in the output folder. The seed follows. */
+export const filePrefixOf = (summary: Pick<GoSummary, 'all'>, test: GoTest): string =>
+  `${titleOf(summary, test)
+    .replace(/^[./ ]+/, '')
+    .replace(/[/ :]/g, '-')}-seed-`;
 
-export const filesFolderOf = (summary: GoSummary, test: GoTest, seed: number): string =>
-  logFileOf(summary, test, seed).replace(/\.log$/, '-files');
+const logFileOf = (summary: GoSummary, test: GoTest, seed: number): string =>
+  summary.folder.pathOf(`${filePrefixOf(summary, test)}${seed}.log`);
+
+const filesFolderOf = (summary: GoSummary, test: GoTest, seed: number): string =>
+  summary.folder.pathOf(`${filePrefixOf(summary, test)}${seed}-files`);
 
 /** `path`: absolute, on the simulated disk. A backslash is an ordinary character there, but not on Windows. */
-export const keptPathOf = (folder: string, path: string): string => join(folder, path.replaceAll('\\', '_'));
+export const keptPathOf = (folder: string, path: string): string => posix.join(folder, path.replaceAll('\\', '_'));
 
 export function summaryText(summary: GoSummary): string {
   const { all, omitted } = summary;

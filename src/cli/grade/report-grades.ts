@@ -1,11 +1,11 @@
 /** What `fivenines grade` writes and prints: a page for each counterexample, and the table of verdicts. */
 
-import { rmSync } from 'node:fs';
+import { basename } from 'node:path';
 import { csvField, replaceHidden } from '../../core/sanitize-text.ts';
 import type { Grade } from '../../host/campaigns/grade/grade-solutions.ts';
 import type { Solution } from '../../host/files/find-solutions.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { readBuilt, readLicences } from '../../host/files/read-built.ts';
-import { writeFileWhole } from '../../host/files/write-file.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { align, plain } from '../../report/text/typeset.ts';
 import { describeNeeded, propertyName } from '../../report/walkthrough/messages.ts';
@@ -39,19 +39,19 @@ const verdictOf = (grade: Grade | undefined): string => grade?.verdict ?? 'not j
 const reasonOf = (grade: Grade | undefined): string =>
   grade === undefined ? '' : grade.verdict === 'failed' ? grade.reason : describeVerdict(grade);
 
-/** The page of an earlier version of a rule is removed, so that it cannot contradict the verdict. */
-export async function writePages(all: readonly GradedSolution[]): Promise<void> {
+/** The page of an earlier version of a rule is removed, so that it cannot contradict the verdict. A page that the teacher has edited stays. */
+export async function writePages(folder: OutputFolder, all: readonly GradedSolution[]): Promise<void> {
   const script = readBuilt('walkthrough-page.js');
   const licences = readLicences('walkthrough-page');
   for (const { name, grade, page } of all) {
-    if (page === undefined) continue;
+    if (page === undefined || !folder.canWrite(basename(page))) continue;
     if (grade?.verdict === 'broken') {
       const origin = `a counterexample of ${name}`;
-      writeFileWhole(
-        page,
+      folder.write(
+        basename(page),
         await renderWalkthrough(grade.walkthrough, { version: packageVersion(), origin, script, licences }),
       );
-    } else if (grade !== undefined) rmSync(page, { force: true });
+    } else if (grade !== undefined) folder.remove(basename(page));
   }
 }
 

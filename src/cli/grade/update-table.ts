@@ -1,6 +1,6 @@
 /** Puts the verdicts of one command into the table of its class, and loses nothing of an earlier table. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import {
   type ClassTable,
@@ -9,11 +9,12 @@ import {
   type StudentRow,
   successorsOf,
 } from '../../host/campaigns/grade/class-table.ts';
-import type { GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
+import { GRADE_JOURNAL, type GradeJournal } from '../../host/campaigns/grade/grade-journal.ts';
 import { studentOfRow } from '../../host/campaigns/grade/stored-update.ts';
 import { idOf, possibleDoubles, withDistinctNames } from '../../host/files/hand-ins/student.ts';
-import { partialName } from '../../host/files/previous-results.ts';
-import { freeName, writeFileWhole } from '../../host/files/write-file.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
+import { partialName } from '../../host/files/output/previous-results.ts';
+import { freeName } from '../../host/files/write-file.ts';
 import { shortPath } from '../../host/plugins/plugin-frames.ts';
 import { sayAside } from '../../host/process/line-aside.ts';
 import { counted } from '../../search/explore/messages.ts';
@@ -29,7 +30,7 @@ import {
 import { readSavedTable, type SavedRow, type SavedTable } from './saved-table.ts';
 
 export interface GradedCall {
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly journal: GradeJournal;
   readonly table: ClassTable;
   /** The files and folders of the command line. */
@@ -143,17 +144,22 @@ function doubtsOf(before: readonly StudentRow[], graded: readonly StudentRow[], 
   return new Set([...moves, ...doubles]);
 }
 
+/** Throws a UsageError if a file of the user has the name of the table. A table that the teacher has edited is no such file. */
+export function requireOwnTable(folder: OutputFolder): void {
+  if (!folder.lists(VERDICTS_FILE) && !folder.has(GRADE_JOURNAL)) folder.requireWritable([VERDICTS_FILE]);
+}
+
 /** Returns the rows of this command, and the table that has them. */
 export async function updateTable(call: GradedCall): Promise<{ all: GradedSolution[]; written: string }> {
   const { folder, journal, table, isInterrupted } = call;
-  const file = join(folder, VERDICTS_FILE);
+  const file = folder.pathOf(VERDICTS_FILE);
   const earlier = existsSync(file) ? readFileSync(file) : undefined;
   // After an interrupt, the pages and the journal's rows remain those of the earlier table.
   const replaces = !isInterrupted || earlier === undefined;
   const solutionOf = (row: StudentRow): GradedSolution => ({
     ...row,
     grade: journal.gradeOf(row),
-    page: replaces ? join(folder, row.page) : undefined,
+    page: replaces ? folder.pathOf(row.page) : undefined,
   });
   const currentLines = (): Line[] =>
     withDistinctNames(table.rows).map((row) => ({ row, cells: cellsOf(solutionOf(row)) }));
@@ -166,19 +172,24 @@ export async function updateTable(call: GradedCall): Promise<{ all: GradedSoluti
   if (replaces) {
     if (earlier !== undefined && carried?.lost !== 0) {
       const copy = freeName(file);
-      writeFileWhole(copy, earlier);
+      folder.write(basename(copy), earlier);
       sayAside(carried === undefined ? messages.unreadable(copy) : messages.kept(carried.lost, copy));
     }
     for (const note of carried?.notes ?? []) sayAside(replaceHidden(note));
     const pages = new Set(table.rows.map(({ page }) => page));
-    for (const { row } of before) if (!pages.has(row.page)) rmSync(join(folder, row.page), { force: true });
+    for (const { row } of before) if (!pages.has(row.page)) folder.remove(row.page);
     journal.addUpdate(update);
-    await writePages(after.map(({ row }) => solutionOf(row)));
+    await writePages(
+      folder,
+      after.map(({ row }) => solutionOf(row)),
+    );
   }
   const written = replaces ? file : partialName(file);
   const rows = after.map((line) => ({ cells: line.cells, added: carried?.added.get(line) ?? [] }));
-  writeFileWhole(written, verdictsToCsv(rows, saved?.added ?? []));
-  if (replaces) rmSync(partialName(file), { force: true });
+  // The new table, or the copy, has all that the teacher has added.
+  if (replaces && earlier !== undefined) folder.takeBack(VERDICTS_FILE);
+  folder.write(basename(written), verdictsToCsv(rows, saved?.added ?? []));
+  if (replaces) folder.remove(partialName(VERDICTS_FILE));
   else sayAside(messages.partial(file));
   if (after.length > graded.length) sayAside(messages.joined(written, after.length - graded.length));
   for (const doubt of doubtsOf(

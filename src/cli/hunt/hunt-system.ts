@@ -10,17 +10,19 @@ import {
   type SystemChunksOptions,
 } from '../../host/campaigns/hunt-system/make-system-chunks.ts';
 import type { SystemHunt } from '../../host/campaigns/hunt-system/system-chunk.ts';
-import { SystemJournal } from '../../host/campaigns/hunt-system/system-journal.ts';
+import { SYSTEM_JOURNAL, SystemJournal } from '../../host/campaigns/hunt-system/system-journal.ts';
 import { digestOf } from '../../host/campaigns/journal/finished-runs.ts';
 import { currentBuild } from '../../host/commands/parts/command-line.ts';
 import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
 import { last } from '../../host/commands/parts/options.ts';
 import { labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { campaignNames } from '../../host/commands/parts/planned-names.ts';
 import { followed, openQueue, tellCampaign, tellGathered } from '../../host/commands/parts/queueing.ts';
-import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
-import { checkFinished, checkMerging, noteShard, shardFolder } from '../../host/commands/parts/sharding.ts';
-import { writeFileWhole } from '../../host/files/write-file.ts';
+import { foldersOf, holdResultFolders } from '../../host/commands/parts/result-folders.ts';
+import { checkFinished, checkMerging, noteShard } from '../../host/commands/parts/sharding.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { codeDigests } from '../../host/plugins/plugin-files.ts';
+import { portablePath } from '../../host/process/command-text.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -30,7 +32,7 @@ import { optionsInScenario } from '../../search/protocols/registry.ts';
 import { SYSTEM_CHUNK_RUNS } from '../../search/protocols/search/search-chunk.ts';
 import { concludeSearch, type SystemReport } from '../../search/protocols/search/search-system.ts';
 import { BadSystem, type SystemDefinition } from '../../search/protocols/system.ts';
-import { exploreReplayCommand } from '../explore/replay-command.ts';
+import { exploreReplay } from '../explore/replay-command.ts';
 import { splitNames } from '../hunt-restrictions.ts';
 import { interruptSignal } from '../interrupt.ts';
 import { tellShard } from '../terminal-caller.ts';
@@ -39,7 +41,6 @@ import { faultsWithScenario, scenarioNotes } from './system-in-scenario.ts';
 
 /** The format of system-hunt.json. */
 const SCHEMA = 1;
-const JOURNAL = 'system-hunt.jsonl';
 const WITHOUT_EFFECT = ['voters', 'spares', 'admin-operations', 'upgrade', 'beyond'];
 const EXIT_CODES = { passed: EXIT.ok, broken: EXIT.found, inconclusive: EXIT.undecided } as const;
 
@@ -54,7 +55,7 @@ export interface ChosenSystemHunt extends HuntRequest {
 interface OpenSystemHunt extends Omit<ChosenSystemHunt, keyof SystemChunksOptions>, SystemChunksOptions {
   readonly system: SystemDefinition;
   readonly label: string;
-  readonly folder: string;
+  readonly folder: OutputFolder;
 }
 
 /** `narrowSystem` checks the names. */
@@ -79,9 +80,10 @@ export async function huntSystem(definition: SystemDefinition, request: ChosenSy
   if (useless !== undefined)
     throw new UsageError(`a hunt of the protocol ${definition.name} does not take --${useless}`);
   const [label] = labelFiles([args.file]);
-  const folder = request.out ?? shardFolder(usualFolder('hunt', label), shard);
+  const [folder] = foldersOf('hunt', [args.file], request);
+  const names = campaignNames(request, SYSTEM_JOURNAL, ['system-hunt.json']);
   const signal = interruptSignal();
-  const release = await holdResultFolders('hunt', [folder], signal);
+  const release = await holdResultFolders('hunt', [{ folder, names }], signal);
   try {
     const hunt = { system: definition.name, narrowing: narrowingOf(definition, request), seed };
     const system = narrowSystem(definition, hunt.narrowing);
@@ -97,9 +99,9 @@ export async function huntSystem(definition: SystemDefinition, request: ChosenSy
         violated === undefined ? [] : [[violated, journal.chunks.filter((each) => each.violated === violated).length]],
       ),
     );
-    return tellShard(folder, shard, { runs: journal.runs, failures, interrupted: signal.aborted });
+    return tellShard(folder.path, shard, { runs: journal.runs, failures, interrupted: signal.aborted });
   } catch (error) {
-    throw error instanceof BadSystem ? new UsageError(error.message) : explainFailure(error, folder);
+    throw error instanceof BadSystem ? new UsageError(error.message) : explainFailure(error, folder.path);
   } finally {
     release();
   }
@@ -109,15 +111,15 @@ export async function huntSystem(definition: SystemDefinition, request: ChosenSy
 function openJournal(
   hunt: SystemHunt,
   { args, plugins, runs, seconds, shard }: ChosenSystemHunt,
-  folder: string,
+  folder: OutputFolder,
 ): SystemJournal {
   const { merging } = args;
-  const file = join(folder, JOURNAL);
+  const file = folder.pathOf(SYSTEM_JOURNAL);
   const key = digestOf([hunt, codeDigests(plugins)]);
   if (shard !== undefined) noteShard(folder, shard, { command: 'hunt', keys: [key], args });
-  if (merging !== undefined) checkMerging(merging, args.file, [key], folder);
-  const sources = merging?.shards.map((each) => join(each.folder, JOURNAL)) ?? (args.resume ? [file] : []);
-  const journal = new SystemJournal(file, { build: currentBuild(), key, runs, sources });
+  if (merging !== undefined) checkMerging(merging, args.file, [key], folder.path);
+  const sources = merging?.shards.map((each) => join(each.folder, SYSTEM_JOURNAL)) ?? (args.resume ? [file] : []);
+  const journal = new SystemJournal(folder, { build: currentBuild(), key, runs, sources });
   if (merging === undefined && args.resume)
     process.stderr.write(`--resume: ${file} has ${journal.runs} runs of this hunt and build\n`);
   if (merging !== undefined && runs !== undefined && seconds === undefined) {
@@ -187,13 +189,13 @@ async function printReport(
   const report = describeSystemReport(result);
   const found = result.verdict === 'broken' ? result.counterexample : undefined;
   const transcript = JSON.stringify(found?.schedule);
-  const replayOf = (file: string): string => exploreReplayCommand(args, file);
+  const replayOf = exploreReplay(args);
   const files =
     found && (await writeCounterexample(folder, { subject: systemSubject(system), transcript, report, replayOf }));
   if (found && files)
-    onFinding?.({ property: found.property, detail: found.detail, command: replayOf(files.transcript) });
+    onFinding?.({ property: found.property, detail: found.detail, command: replayOf(files.transcript, portablePath) });
   const json = `${JSON.stringify({ schema: SCHEMA, version: packageVersion(), ...result, interrupted: signal.aborted, files }, null, 2)}\n`;
-  writeFileWhole(join(folder, 'system-hunt.json'), json);
+  folder.write('system-hunt.json', json);
   const links = files
     ? `Diagram: ${files.page}\nReplay:  ${replayOf(files.transcript)}\nRegression test:\n${regressionLine(transcript)}\n`
     : '';

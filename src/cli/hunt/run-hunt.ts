@@ -12,26 +12,21 @@ import {
 } from '../../host/campaigns/hunt/hunt-in-chunks.ts';
 import { hangTimeoutOf, learnSpace, openHuntThreads } from '../../host/campaigns/hunt/hunt-threads.ts';
 import { openReplayer } from '../../host/campaigns/hunt/replay-finding.ts';
-import { huntName, openHuntJournal } from '../../host/campaigns/journal/hunt-journal.ts';
+import { HUNT_JOURNAL, huntName, openHuntJournal } from '../../host/campaigns/journal/hunt-journal.ts';
 import { collectChunks } from '../../host/campaigns/queue/collect-results.ts';
 import type { QueueConnection } from '../../host/campaigns/queue/connection.ts';
 import { currentBuild } from '../../host/commands/parts/command-line.ts';
 import { EXIT, type ExitCode, explainFailure } from '../../host/commands/parts/exit.ts';
 import { reportJournaledHunt } from '../../host/commands/parts/journal-notices.ts';
 import { labelFiles } from '../../host/commands/parts/output-folders.ts';
+import { campaignNames } from '../../host/commands/parts/planned-names.ts';
 import { followed, openQueue, tellCampaign, tellGathered } from '../../host/commands/parts/queueing.ts';
-import { holdResultFolders, usualFolder } from '../../host/commands/parts/result-folders.ts';
-import {
-  checkFinished,
-  checkMerging,
-  type Merging,
-  noteShard,
-  shardFolder,
-} from '../../host/commands/parts/sharding.ts';
-import { writeFileWhole } from '../../host/files/write-file.ts';
+import { foldersOf, holdResultFolders } from '../../host/commands/parts/result-folders.ts';
+import { checkFinished, checkMerging, type Merging, noteShard } from '../../host/commands/parts/sharding.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { codeDigests, type usedPlugins } from '../../host/plugins/plugin-files.ts';
 import type { Build } from '../../host/process/build.ts';
-import { replayCommand } from '../../host/process/command-text.ts';
+import { portableReplay } from '../../host/process/command-text.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import type { DiscoveredMessages } from '../../search/hunt/discover-message-kinds.ts';
 import { CannotHunt } from '../../search/hunt/general/hunted-scenario.ts';
@@ -58,7 +53,7 @@ export interface ChosenHunt extends HuntRequest {
 interface OpenHunt extends ChosenHunt {
   readonly build: Build;
   readonly label: string;
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly ticker: ReturnType<typeof createHuntTicker>;
   readonly replayer: ReturnType<typeof openReplayer>;
   readonly connection: QueueConnection | undefined;
@@ -68,10 +63,11 @@ export async function runHunt(request: ChosenHunt): Promise<ExitCode> {
   const { args, known, plugins, seed, runs, seconds, shrinkSeconds, jobs, out, shard, queue } = request;
   const signal = interruptSignal();
   const [label] = labelFiles([args.file]);
-  const folder = out ?? shardFolder(usualFolder('hunt', label), shard);
+  const [folder] = foldersOf('hunt', [args.file], { out, shard });
+  const names = campaignNames(request, HUNT_JOURNAL, ['hunt.json']);
   const build = currentBuild();
   const ticker = createHuntTicker(label);
-  const release = await holdResultFolders('hunt', [folder], signal);
+  const release = await holdResultFolders('hunt', [{ folder, names }], signal);
   const threads = openHuntThreads({ threads: jobs, plugins });
   const replayer = openReplayer(plugins, { hangTimeoutMs: hangTimeoutOf(known), threads: jobs });
   let connection: QueueConnection | undefined;
@@ -99,10 +95,10 @@ export async function runHunt(request: ChosenHunt): Promise<ExitCode> {
     if (shard === undefined) return await huntToEnd(hunt, how);
     const made = await huntShard({ ...how, shard });
     ticker.end();
-    return tellShard(folder, shard, { ...made, interrupted: signal.aborted });
+    return tellShard(folder.path, shard, { ...made, interrupted: signal.aborted });
   } catch (error) {
     ticker.end();
-    throw error instanceof CannotHunt ? new UsageError(error.message) : explainFailure(error, folder);
+    throw error instanceof CannotHunt ? new UsageError(error.message) : explainFailure(error, folder.path);
   } finally {
     release();
     connection?.close();
@@ -120,13 +116,12 @@ function openJournal(hunt: OpenHunt, space: HuntSpace): ChunksOptions['journal']
   // Chunks are other runs, and their journal is of use to shards alone.
   const settings = JSON.stringify(isInChunks(hunt) ? [space, { chunk: CHUNK_RUNS }] : [space, plugins]);
   const key = { ...build, protocol: space.protocol, settings, seed, code: codeDigests(plugins).join(' ') };
-  const file = join(folder, 'hunt.jsonl');
   const keys = [huntName(key)];
   if (shard !== undefined) noteShard(folder, shard, { command: 'hunt', keys, args });
-  if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
-  const shards = merging?.shards.map((each) => join(each.folder, 'hunt.jsonl'));
-  const journal = openHuntJournal(file, key, args.resume, shards);
-  if (merging === undefined) reportJournaledHunt(file, journal, build, args.resume);
+  if (merging !== undefined) checkMerging(merging, args.file, keys, folder.path);
+  const shards = merging?.shards.map((each) => join(each.folder, HUNT_JOURNAL));
+  const journal = openHuntJournal(folder, key, args.resume, shards);
+  if (merging === undefined) reportJournaledHunt(folder.pathOf(HUNT_JOURNAL), journal, build, args.resume);
   return journal;
 }
 
@@ -159,7 +154,7 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
         line: () => ticker,
         ...(runs === undefined ? {} : { wanted: runs }),
         commandOf: ({ by }) =>
-          'plan' in by ? replayCommand(writeFound(folder, by, version, args.plugin), args.plugin) : '',
+          'plan' in by ? portableReplay(writeFound(folder, by, version, args.plugin), args.plugin) : '',
       },
     );
   const gathered = campaign && (await followed(campaign, collectChunks(how, campaign)));
@@ -181,7 +176,7 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
       fingerprint: (hunted.digest ?? 0).toString(16).padStart(8, '0'),
     }),
   };
-  const result = huntResult(hunted, about, folder, files.replayProblems);
+  const result = huntResult(hunted, about, files);
   campaign?.page.conclude(
     result.findings.map(({ property, shape, detail, run, file }) => ({
       property,
@@ -189,7 +184,7 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
       detail,
       run: `run ${run}`,
       count: hunted.failures[property],
-      command: replayCommand(file, args.plugin),
+      command: portableReplay(file, args.plugin),
     })),
   );
   await campaign?.page.end(hunted.interrupted ? 'interrupted' : 'finished');
@@ -199,9 +194,14 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
   return gathered ? tellGathered(gathered, campaign, verdict) : verdict;
 }
 
-async function printResult(result: HuntResult, folder: string, args: HuntArguments, space: HuntSpace): Promise<void> {
+async function printResult(
+  result: HuntResult,
+  folder: OutputFolder,
+  args: HuntArguments,
+  space: HuntSpace,
+): Promise<void> {
   const text = `${JSON.stringify(result, null, 2)}\n`;
-  writeFileWhole(join(folder, 'hunt.json'), text);
+  folder.write('hunt.json', text);
   if (args.json) process.stderr.write(await missingPlaygrounds(result, args.plugin, space));
   process.stdout.write(args.json ? text : await huntSummary(result, args.plugin, space));
   if (result.interrupted) process.stderr.write('interrupted; repeat the command with --resume to continue\n');

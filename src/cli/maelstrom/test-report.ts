@@ -4,7 +4,8 @@ import { replaceHidden } from '../../core/sanitize-text.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { checkIsolation } from '../../engine/verify/isolation/check-isolation.ts';
-import { writeFileWhole, writeParts } from '../../host/files/write-file.ts';
+import type { OutputFolder } from '../../host/files/output/output-folder.ts';
+import { commandText, portableCommand } from '../../host/process/command-text.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { formatCount } from '../../report/format.ts';
 import { html, numbers, renderTable } from '../../report/html/html.ts';
@@ -25,8 +26,8 @@ export interface TestReport {
   /** The failed seed, or else the first. */
   readonly shown: TestResult;
   readonly recorded: RecordedTest;
-  /** The command that runs the shown seed. */
-  readonly command: string;
+  /** The arguments of the command that runs the shown seed. */
+  readonly words: readonly string[];
   readonly isInterrupted: boolean;
 }
 
@@ -82,7 +83,7 @@ export const foundText = (seed: number, { property, detail }: NonNullable<TestRe
   visible(`Seed ${seed} fails with ${property}: ${detail.split('\n')[0]}\nShrinking it; Ctrl-C stops that.\n`);
 
 export function summaryText(report: TestReport, folder: string): string {
-  const { options, shown, recorded, command } = report;
+  const { options, shown, recorded, words } = report;
   const rows = tableRows(shown);
   const table =
     rows.length === 0 ? [] : align([['', ...COLUMNS], ...rows], ['left', ...COLUMNS.map(() => 'right' as const)]);
@@ -96,7 +97,7 @@ export function summaryText(report: TestReport, folder: string): string {
   if (recorded.failure !== undefined) {
     const steps = recorded.steps.length > STEPS_MAX ? [] : recorded.steps;
     lines.push(`${shrunkSentence(recorded)}:`, ...steps.map(({ time, text }) => `${timeText(time)}  ${text}`));
-    lines.push('', recorded.failure.detail, '', `Replay: ${command}`);
+    lines.push('', recorded.failure.detail, '', `Replay: ${commandText(words)}`);
   }
   return visible(`${[...lines, `Report: ${join(folder, 'index.html')}`].join('\n')}\n`);
 }
@@ -125,8 +126,8 @@ export function resultsJson({ options: { workload }, results, isInterrupted }: T
   return `${JSON.stringify({ schema: 1, version: packageVersion(), workload, valid, ...(isInterrupted && { interrupted: true }), tests: results }, null, 2)}\n`;
 }
 
-export async function writeReport(report: TestReport, folder: string): Promise<void> {
-  const { options, shown, recorded, command } = report;
+export async function writeReport(report: TestReport, folder: OutputFolder): Promise<void> {
+  const { options, shown, recorded, words } = report;
   const { diagram, failure, operations, log } = recorded;
   const history = WORKLOADS[options.workload].history?.(operations);
   const rows = tableRows(shown);
@@ -137,26 +138,26 @@ ${diagram.omission && html`<p class="quiet">${diagram.omission}</p>`}`;
   const detail = failure?.detail.split('\n')[0] ?? (isValid ? 'No violation was found.' : 'The test is incomplete.');
   const heading = { kind: 'a Maelstrom test', isValid, summary };
   const page = await renderSpaceTime(
-    { ...diagram, title: headline(report), detail, command },
+    { ...diagram, title: headline(report), detail, command: portableCommand(words) },
     packageVersion(),
     heading,
   );
-  writeFileWhole(join(folder, 'results.json'), resultsJson(report));
-  writeParts(
-    join(folder, 'operations.jsonl'),
+  folder.write('results.json', resultsJson(report));
+  folder.write(
+    'operations.jsonl',
     operations.map((operation) => `${JSON.stringify(operation)}\n`),
   );
-  writeParts(
-    join(folder, 'nodes.log'),
+  folder.write(
+    'nodes.log',
     log.map(({ time, node, text }) => `${timeText(time)}  ${node} ${visible(text)}\n`),
   );
   if (history !== undefined) {
-    writeParts(
-      join(folder, HISTORY_FILE),
+    folder.write(
+      HISTORY_FILE,
       history.map((event) => `${JSON.stringify(event)}\n`),
     );
     const result = checkIsolation(history, options.consistencyModels);
-    writeFileWhole(join(folder, ISOLATION_PAGE), await renderIsolationPage(HISTORY_FILE, result, packageVersion()));
+    folder.write(ISOLATION_PAGE, await renderIsolationPage(HISTORY_FILE, result, packageVersion()));
   }
-  writeFileWhole(join(folder, 'index.html'), page);
+  folder.write('index.html', page);
 }

@@ -12,9 +12,11 @@ import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
 import { takeThread } from '../process/idle-threads.ts';
+import { UsageError } from '../process/usage-error.ts';
 import type { HeartbeatOrder } from './lock-heartbeat.ts';
 import { describeSelf, isLocal, isRunning, type LockHolder, parseHolder } from './lock-holder.ts';
-import { guardWrites, makeFolder } from './write-file.ts';
+import { messages } from './output/messages.ts';
+import { makeFolder } from './write-file.ts';
 
 export interface LockOptions {
   /** What other processes are told is running here. */
@@ -29,10 +31,17 @@ export interface LockOptions {
   readonly timeoutMs?: number;
 }
 
-export type FolderLock =
-  { readonly ok: true; release(): void } | { readonly ok: false; readonly holder: LockHolder; readonly file: string };
+export interface HeldLock {
+  readonly ok: true;
+  /** Calls `onLost` unless the process still has the lock. */
+  check(): void;
+  release(): void;
+}
+
+export type FolderLock = HeldLock | { readonly ok: false; readonly holder: LockHolder; readonly file: string };
 
 const LOCK_FILE = '.fivenines.lock';
+const LOCK_START = '{"process":';
 const TIMEOUT_MS = 30_000;
 const BEATS_PER_TIMEOUT = 15;
 /** A lock without a heartbeat expires when nothing in its folder has changed for this long: far more than clocks differ. */
@@ -42,7 +51,7 @@ const WRITTEN_WITHIN_MS = 500;
 
 let heartbeat: Worker | undefined;
 
-/** Creates missing folders. Rejects with the system's error. */
+/** Creates missing folders. Rejects with the system's error, or with a UsageError if the user has a file of the lock's name. */
 export async function lockFolder(folder: string, options: LockOptions): Promise<FolderLock> {
   const { command, onLost, timeoutMs = TIMEOUT_MS } = options;
   makeFolder(folder);
@@ -51,21 +60,20 @@ export async function lockFolder(folder: string, options: LockOptions): Promise<
   const holder = await take(file, describeSelf(command, { token, timeoutMs, beats: 0 }), options);
   if (holder !== undefined) return { ok: false, holder, file };
 
-  // If the thread fails, the lock can expire, which the guard below notices.
+  // If the thread fails, the lock can expire, which `check` notices.
   heartbeat ??= takeThread(new URL('./lock-heartbeat.js', import.meta.url)).on('error', () => {});
   heartbeat.unref();
   heartbeat.postMessage({ file, token, intervalMs: timeoutMs / BEATS_PER_TIMEOUT } satisfies HeartbeatOrder);
   const isHeld = (): boolean => read(file)?.includes(token) === true;
-  const removeGuard = guardWrites(folder, () => {
+  const check = (): void => {
     if (!isHeld()) onLost(parseHolder(read(file) ?? ''));
-  });
+  };
   const release = (): void => {
     process.off('exit', release);
-    removeGuard();
     if (isHeld()) rmSync(file, { force: true });
   };
   process.on('exit', release);
-  return { ok: true, release };
+  return { ok: true, check, release };
 }
 
 /** undefined once the lock is taken; otherwise its live holder. */
@@ -93,6 +101,9 @@ async function take(file: string, self: LockHolder, options: LockOptions): Promi
 async function examine(file: string, text: string, options: LockOptions): Promise<LockHolder | 'stale' | 'changed'> {
   const { signal, onWait } = options;
   const holder = parseHolder(text);
+  // A kill can leave the start of a lock, and a crash of the machine can leave zeros. Any other text is the user's.
+  if (holder === undefined && !LOCK_START.startsWith(text.replaceAll('\0', '').slice(0, LOCK_START.length)))
+    throw new UsageError(messages.inTheWay([{ path: file, isEdited: false }]));
   if (holder === undefined) return (await staysFor(WRITTEN_WITHIN_MS, file, text, signal)) ? 'stale' : 'changed';
   if (isLocal(holder)) return isRunning(holder) ? holder : 'stale';
   const { lease } = holder;

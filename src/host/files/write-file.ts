@@ -1,50 +1,48 @@
 /**
  * Files that are written whole or not at all: the content goes to a temporary name beside the target, which is then
- * renamed.
+ * renamed. These functions replace any file, so they serve only `output/` and the files that the user names directly.
  */
 import {
   closeSync,
   existsSync,
   fstatSync,
   ftruncateSync,
+  lstatSync,
   mkdirSync,
   openSync,
   rmSync,
   writeFileSync,
   writeSync,
 } from 'node:fs';
-import { dirname, extname, join, resolve, sep } from 'node:path';
+import { dirname, extname } from 'node:path';
 import { renameFile } from './rename-file.ts';
 
-const guards = new Set<{ readonly prefix: string; readonly check: () => void }>();
-
-/** Runs `check` before each write below `folder`; it refuses the write by throwing. Returns the function that removes it. */
-export function guardWrites(folder: string, check: () => void): () => void {
-  const guard = { prefix: join(resolve(folder), sep), check };
-  guards.add(guard);
-  return () => void guards.delete(guard);
-}
-
-/** The functions of this module call it themselves. Other changes to a guarded folder must call it first. */
-export function checkGuards(file: string): void {
-  for (const { prefix, check } of guards) if (resolve(file).startsWith(prefix)) check();
-}
+/** Content that is too long for one string comes in parts. */
+export type FileContent = string | Uint8Array | Iterable<string>;
 
 /** Creates missing folders. Throws the system's error; nothing is left behind then. */
-export const writeFileWhole = (file: string, content: string | Uint8Array): void =>
-  writeWhole(file, (handle) => writeFileSync(handle, content));
-
-function writeWhole(file: string, write: (handle: number) => void): void {
-  makeFolder(dirname(file));
+export function writeFileWhole(file: string, content: FileContent): void {
   const temporary = temporaryName(file);
+  writeContent(temporary, content);
   try {
-    const handle = openSync(temporary, 'w');
+    renameFile(temporary, file);
+  } catch (error) {
+    rmSync(temporary, { force: true });
+    throw error;
+  }
+}
+
+/** Fills a temporary file, and removes it if that fails. Creates missing folders. */
+export function writeContent(temporary: string, content: FileContent): void {
+  makeFolder(dirname(temporary));
+  const handle = openSync(temporary, 'w');
+  try {
     try {
-      write(handle);
+      if (typeof content === 'string' || content instanceof Uint8Array) writeFileSync(handle, content);
+      else writeBatches(handle, content);
     } finally {
       closeSync(handle);
     }
-    renameFile(temporary, file, () => checkGuards(file));
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;
@@ -57,16 +55,11 @@ export const temporaryName = (file: string): string => `${file}.${process.pid}.t
 /** Characters gathered before they are written. */
 const BATCH = 1 << 20;
 
-/** As `writeFileWhole`, of content that is too long for one string. */
-export const writeParts = (file: string, parts: Iterable<string>): void =>
-  writeWhole(file, (handle) => writeBatches(handle, parts));
-
 /**
  * At the end of the file, whole or not at all: what a full disk took of it is taken back. Creates a missing file. Throws the
  * system's error. `parts` is told how long the file is.
  */
 export function appendParts(file: string, parts: (size: number) => Iterable<string>): void {
-  checkGuards(file);
   const handle = openSync(file, 'a');
   try {
     const { size } = fstatSync(handle);
@@ -117,12 +110,12 @@ export function makeFolder(path: string): void {
   }
 }
 
-/** `runs-1.jsonl` for runs.jsonl, or the first number that is not taken. */
-export function freeName(file: string): string {
+/** `runs-1.jsonl` for runs.jsonl, or the first number whose name is not taken and `isUsable`. */
+export function freeName(file: string, isUsable = (_name: string): boolean => true): string {
   const ending = extname(file);
   const stem = ending === '' ? file : file.slice(0, -ending.length);
   for (let number = 1; ; number++) {
     const name = `${stem}-${number}${ending}`;
-    if (!existsSync(name)) return name;
+    if (lstatSync(name, { throwIfNoEntry: false }) === undefined && isUsable(name)) return name;
   }
 }

@@ -22,8 +22,8 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { engineWith, type PageScript } from './bundle-engine.ts';
 import { bundleLab, type LoadedLab } from './bundle-lab.ts';
 import { readSource } from './load-scenario.ts';
+import type { OutputFolder } from './output/output-folder.ts';
 import { readBuilt, readLicences } from './read-built.ts';
-import { writeFileWhole } from './write-file.ts';
 
 export interface Playground extends Omit<EmbeddedData, 'engine' | 'editor' | 'ruleLabs' | 'start'> {
   /** They need `isEditable`. */
@@ -41,7 +41,7 @@ const packed = ({ code }: PageScript): string =>
   gzipSync(code, { level: constants.Z_BEST_COMPRESSION }).toString('base64');
 
 /** As a whole or not at all. */
-export async function writePlayground(file: string, playground: Playground): Promise<void> {
+export async function writePlayground(folder: OutputFolder, name: string, playground: Playground): Promise<void> {
   const { start = {}, plugins = [], isEditable = false, protocolLabs = [], ...rest } = playground;
   const whole = plugins.length === 0 ? builtScript('playground-engine') : await engineWith(plugins);
   const labs = await Promise.all(protocolLabs.map(bundleLab));
@@ -58,7 +58,7 @@ export async function writePlayground(file: string, playground: Playground): Pro
     ruleLabs: search && { engine: packed(search), labs: labs.map(({ carried }) => carried) },
   };
   const licences = [page, engine, editor, search, ...labs].flatMap((part) => part?.licences ?? []);
-  writeFileWhole(file, await renderPlayground(data, { script: page.code, editor: editor?.code, licences }));
+  folder.write(name, await renderPlayground(data, { script: page.code, editor: editor?.code, licences }));
 }
 
 export type ReadScene =

@@ -5,9 +5,10 @@ import { basename, extname, join } from 'node:path';
 import { renderDocument } from '../../report/html/document.ts';
 import { html } from '../../report/html/html.ts';
 import { violationNotices } from '../commands/compare/conclude-comparison.ts';
+import { holdFolders } from '../commands/parts/output-folders.ts';
 import { explain } from '../files/input.ts';
 import { loadScenario } from '../files/load-scenario.ts';
-import { writeFileWhole } from '../files/write-file.ts';
+import { OutputFolder } from '../files/output/output-folder.ts';
 import { readScenes, writePlayground } from '../files/write-playground.ts';
 import { compare } from '../library/functions.ts';
 import type { CompareCallOptions } from '../library/options.ts';
@@ -40,7 +41,17 @@ export interface BuiltGallery {
   readonly page: string;
 }
 
+const PAGE = 'index.html';
+const REDIRECT = 'play/index.html';
+
+/** Throws a UsageError if one of the user's files is in the way. */
 export async function buildGallery(options: GalleryOptions): Promise<BuiltGallery> {
+  const folder = new OutputFolder(options.out);
+  const release = await holdFolders([{ folder, names: [PAGE, REDIRECT] }]);
+  return fillGallery(folder, options).finally(release);
+}
+
+async function fillGallery(folder: OutputFolder, options: GalleryOptions): Promise<BuiltGallery> {
   const { scenarios, out, only = '', version, home, say, signal } = options;
   const found = findComparisons(scenarios).filter(({ label }) => label.includes(only));
   const entries: GalleryEntry[] = [];
@@ -60,8 +71,7 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
     say(`[${i + 1}/${found.length}] ${label}: ${state}, ${took} s`);
     if (entry.problem !== '') say(entry.problem.replace(/^/gm, '    '));
   }
-  const page = join(out, 'index.html');
-  await writePlayground(page, {
+  await writePlayground(folder, PAGE, {
     version,
     home,
     scenes: options.scenes.flatMap(readScenes).flatMap((read) => (read.ok ? [read.scene] : [])),
@@ -69,8 +79,8 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
     comparisons: entries.map(comparisonCard),
     isEditable: true,
   });
-  writeFileWhole(join(out, 'play', 'index.html'), await renderRedirect(version));
-  return { entries, page };
+  folder.write(REDIRECT, await renderRedirect(version));
+  return { entries, page: folder.pathOf(PAGE) };
 }
 
 /** Links of releases up to 0.7.0 point to play/index.html, and name their lab in the fragment. */

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { UsageError } from '../process/usage-error.ts';
 import { buildGallery } from './build-gallery.ts';
 
 const USAGE =
@@ -38,7 +39,7 @@ if (options !== undefined) {
     process.exitCode = interrupt.signal.aborted ? 130 : failed.length > 0 || entries.length === 0 ? 1 : 0;
   } catch (error) {
     const { syscall, message } = error as NodeJS.ErrnoException;
-    if (syscall === undefined) throw error;
+    if (syscall === undefined && !(error instanceof UsageError)) throw error;
     say(message);
     process.exitCode = 2;
   }

@@ -54,6 +54,9 @@ const CAPTIONS = {
   histogram: 'The median and the 99th percentile in each interval of one run that has any values.',
 };
 
+export const meteredChartName = (section: string, metric: string): string =>
+  `${section}-${metric}`.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+
 /** A chart for each series that a `MetricMeter` has kept. */
 const meteredCharts = ({ section, metrics }: MetricFamily, run: MeteredRun): DeclaredChart[] =>
   Object.entries(metrics).flatMap(([name, { title = inWords(name), unit, series }]) => {
@@ -62,7 +65,7 @@ const meteredCharts = ({ section, metrics }: MetricFamily, run: MeteredRun): Dec
     const perSecond = kept.type === 'counter' && unit !== 'per second' ? ' per second' : '';
     const units = `${AXIS_UNITS[unit]}${perSecond}`.trim();
     return {
-      name: `${section}-${name}`.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
+      name: meteredChartName(section, name),
       title: capitalized(title),
       caption: CAPTIONS[kept.type],
       yTitle: units === '' ? title : `${title} (${units})`,

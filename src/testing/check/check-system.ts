@@ -15,6 +15,7 @@ import { watchCheck } from '../../host/campaigns/checks/watch-check.ts';
 import { runSystemSearch } from '../../host/campaigns/explore/run-system-search.ts';
 import { systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { causeOf } from '../../search/explore/properties/failures.ts';
 import { demandNames, validSystem } from '../../search/protocols/define-system.ts';
 import { possibleFaults } from '../../search/protocols/host/usage.ts';
@@ -143,7 +144,13 @@ async function failureOf(
   // While the files are written, an overdue timeout of the test can take the place of this failure.
   if (writeTo && budget.reasonToStop() !== undefined) console.warn(brief);
   const files =
-    writeTo && (await writeCounterexample(writeTo, { subject: systemSubject(system), transcript, report, replayOf }));
+    writeTo &&
+    (await writeCounterexample(new OutputFolder(writeTo), {
+      subject: systemSubject(system),
+      transcript,
+      report,
+      replayOf,
+    }));
   return new FailedSystemCheck(
     `${brief}${files ? `Diagram: ${files.page}` : HOW_TO_STEP}\nRegression test:\n${replayOf()}`,
     result,

@@ -1,7 +1,7 @@
 /** A shrunk run that violates a property, as plain data. */
 
-import { claimName } from '../../host/files/claim-name.ts';
-import { writeFileWhole } from '../../host/files/write-file.ts';
+import { claimName } from '../../host/files/output/claim-name.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { replayCommand } from '../../host/process/command-text.ts';
 import type { Plan } from '../../search/hunt/plan.ts';
 import type { ReturnedPlan } from '../plan-aliases.ts';
@@ -67,13 +67,15 @@ function again(options: ClusterCheckOptions, seed: number, path: string): string
  */
 export function writeCounterexample(found: Counterexample, folder: string, options: ClusterCheckOptions): string {
   const name = `${found.protocol}-${found.property}`.replaceAll(/[^\w.-]+/g, '-');
-  const base = claimName(`${folder.replace(/\/+$/, '')}/${name}`, {
+  const output = new OutputFolder(folder);
+  const stem = claimName(output, name, {
     ending: '.yaml',
     content: found.scenario,
     siblings: ['.txt'],
   });
-  writeFileWhole(`${base}.txt`, `${describeCounterexample(found, options, `${base}.yaml`)}\n`);
-  return `${base}.yaml`;
+  const file = `${folder.replace(/\/+$/, '')}/${stem}.yaml`;
+  output.write(`${stem}.txt`, `${describeCounterexample(found, options, file)}\n`);
+  return file;
 }
 
 /** The size of a plan: its faults, admin operations and client operations. */

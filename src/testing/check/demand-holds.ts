@@ -11,6 +11,7 @@ import {
 } from '../../host/campaigns/explore/run-exploration.ts';
 import type { ExplorationSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { hasBounds } from '../../search/explore/bounds.ts';
 import type { Exploration } from '../../search/explore/exploration.ts';
 import { counted, describeExploration, describeWidened } from '../../search/explore/messages.ts';
@@ -83,7 +84,13 @@ async function demandHolds(
   const files =
     writeTo === undefined
       ? undefined
-      : await writeCounterexample(writeTo, { subject, transcript, report, replayOf, isShortest: true });
+      : await writeCounterexample(new OutputFolder(writeTo), {
+          subject,
+          transcript,
+          report,
+          replayOf,
+          isShortest: true,
+        });
   const call = replayOf(files?.transcript);
   throw new FailedExploration(
     [

@@ -6,6 +6,7 @@ import { refusingPromises } from '../../host/campaigns/explore/refuse-promises.t
 import { pendingCallbacks } from '../../host/campaigns/explore/run-system-search.ts';
 import { systemSubject } from '../../host/campaigns/explore/subject.ts';
 import { writeCounterexample } from '../../host/campaigns/explore/write-counterexample.ts';
+import { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { causeOf } from '../../search/explore/properties/failures.ts';
 import { demand, demandNames } from '../../search/protocols/define-system.ts';
 import type { DrivenRun } from '../../search/protocols/drive/driven-run.ts';
@@ -141,7 +142,7 @@ async function failureOf(
   const transcript = JSON.stringify(counterexample.schedule);
   const files =
     writeTo &&
-    (await writeCounterexample(writeTo, {
+    (await writeCounterexample(new OutputFolder(writeTo), {
       subject: systemSubject(system),
       transcript,
       report: describeSystemCounterexample(system.name, counterexample),

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { openJournal } from '../../../src/host/campaigns/journal/journal.ts';
 import { type LockOptions, lockFolder } from '../../../src/host/files/folder-lock.ts';
-import { writeFileWhole, writeParts } from '../../../src/host/files/write-file.ts';
+import { OutputFolder } from '../../../src/host/files/output/output-folder.ts';
 import { temporaryFolder } from '../../cli/fivenines.ts';
 
 const LOCK = '.fivenines.lock';
@@ -57,7 +57,7 @@ describe('a lock of this machine', () => {
   const gone: [string, unknown][] = [
     ['a process that has ended', { process: ended, ...here }],
     ['one that was killed before it had written it', '{"process":'],
-    ['a file that names no holder', 'null'],
+    ['a machine that crashed before it had stored it', '\0'.repeat(200)],
   ];
   // Not every system tells when a process began.
   if (existsSync('/proc/self/stat')) {
@@ -142,7 +142,9 @@ describe('the holder of a lock', () => {
     const locks = [await lock(folder, { timeoutMs: 150 }), await lock(witness, { timeoutMs: 150 })];
     const file = join(folder, 'runs.jsonl');
     writeFileSync(file, '{"fivenines":"runs"}\n{"torn');
-    const journal = openJournal(file, { fivenines: 'runs', version: '1', engine: 'e' }, () => {});
+    const output = new OutputFolder(folder);
+    if (locks[0].ok) output.hold(locks[0].check);
+    const journal = openJournal(output, 'runs.jsonl', { fivenines: 'runs', version: '1', engine: 'e' }, () => {});
     rmSync(join(folder, LOCK));
     expect(() => journal.append({})).toThrow('lost to undefined');
 
@@ -150,8 +152,8 @@ describe('the holder of a lock', () => {
     const successors = '{"fivenines":"runs"}\n{"seed":1}\n';
     writeFileSync(file, successors);
     expect(() => journal.append({})).toThrow('lost to elsewhere');
-    expect(() => writeFileWhole(file, '')).toThrow('lost to elsewhere');
-    expect(() => writeParts(file, [''])).toThrow('lost to elsewhere');
+    expect(() => output.write('result.json', '')).toThrow('lost to elsewhere');
+    expect(() => output.remove('runs.jsonl')).toThrow('lost to elsewhere');
     const { beats } = holderOf(witness).lease;
     await vi.waitUntil(() => holderOf(witness).lease.beats > beats + 1, { timeout: 60_000 });
     for (const each of locks) if (each.ok) each.release();

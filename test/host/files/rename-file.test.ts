@@ -2,7 +2,8 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { guardWrites, writeFileWhole } from '../../../src/host/files/write-file.ts';
+import { OutputFolder } from '../../../src/host/files/output/output-folder.ts';
+import { writeFileWhole } from '../../../src/host/files/write-file.ts';
 import { folderWith } from '../../cli/fivenines.ts';
 
 afterEach(() => {
@@ -38,11 +39,11 @@ it.each([
   expect(fs.readFileSync(file, 'utf8')).toBe('old');
 });
 
-it("does not retry once the folder's lock is lost", ({ onTestFinished }) => {
+it("does not retry once the folder's lock is lost", () => {
   const { file, rename } = failingRenames('EBUSY', 1);
-  const removeGuard = guardWrites(dirname(file), () => {
+  const folder = new OutputFolder(dirname(file));
+  folder.hold(() => {
     if (rename.mock.calls.length > 0) throw new Error('lock lost');
   });
-  onTestFinished(removeGuard);
-  expect(() => writeFileWhole(file, 'new')).toThrow('lock lost');
+  expect(() => folder.write('index.html', 'new')).toThrow('lock lost');
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadPageAssets, reportFontFiles } from '../../../src/host/files/write-report.ts';
+import { reportFontFiles } from '../../../src/host/files/write-charts.ts';
+import { loadPageAssets } from '../../../src/host/files/write-report.ts';
 import type { Chart } from '../../../src/report/chart.ts';
 import { chartToPng, chartToSpec, chartToSvg, chartToVega, drawSpecFile } from '../../../src/report/chart-formats.ts';
 import { allCharts } from '../../../src/report/charts/all-charts.ts';

@@ -1,6 +1,6 @@
 import Papa from 'papaparse';
 import { describe, expect, it } from 'vitest';
-import { reportFontFiles } from '../../../src/host/files/write-report.ts';
+import { reportFontFiles } from '../../../src/host/files/write-charts.ts';
 import type { Chart } from '../../../src/report/chart.ts';
 import { chartToCsv, drawSpecFile } from '../../../src/report/chart-formats.ts';
 import { COLUMN_WIDTHS, chartToPdf } from '../../../src/report/chart-pdf.ts';

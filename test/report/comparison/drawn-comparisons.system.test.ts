@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { drawComparison } from '../../../src/host/campaigns/compare/write-comparison.ts';
+import { OutputFolder } from '../../../src/host/files/output/output-folder.ts';
 import { drawSpecFile } from '../../../src/report/chart-formats.ts';
+import { comparisonChartNames } from '../../../src/report/chart-names.ts';
 import { comparisonCharts } from '../../../src/report/comparison/comparison-charts.ts';
 import { renderComparison } from '../../../src/report/text/comparison.ts';
 import { gridOf } from '../../../src/simulation/compare/grid.ts';
@@ -66,10 +68,12 @@ const BROKEN = /NaN|undefined|Infinity|could not be drawn/;
 async function expectDrawn(comparison: ReturnType<typeof compare>): Promise<string> {
   expect(renderComparison(comparison, { color: false, width: 80 })).not.toMatch(BROKEN);
   const folder = temporaryFolder();
-  await drawComparison(folder, comparison, { page: true, formats: ['svg', 'csv', 'spec'] });
+  await drawComparison(new OutputFolder(folder), comparison, { page: true, formats: ['svg', 'csv', 'spec'] });
   for (const name of readdirSync(join(folder, 'charts')))
     expect(readFileSync(join(folder, 'charts', name), 'utf8').match(BROKEN)?.[0], name).toBeUndefined();
+  const metrics = comparison.metrics.map(({ name }) => name);
   for (const chart of comparisonCharts(comparison)) {
+    expect(chart.name).toMatch(new RegExp(`^(${comparisonChartNames(metrics, [])})$`));
     const { svg, warnings } = await drawSpecFile(chart);
     expect([...warnings, ...(svg.match(BROKEN) ?? [])], chart.name).toEqual([]);
   }

@@ -1,14 +1,14 @@
 /** Finds the columns of a tipping map on worker threads, and writes the map's files. */
 
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { TIPPING_CHART_NAMES } from '../../../report/chart-names.ts';
 import { renderTippingPage, tippingCharts, tippingToCsv } from '../../../report/comparison/tipping-report.ts';
 import type { TippingSpec } from '../../../scenario/compare-spec.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { TippingMap } from '../../../simulation/compare/tipping-map.ts';
+import type { OutputFolder, PlannedName } from '../../files/output/output-folder.ts';
 import { drawOrWarn } from '../../files/try-drawing.ts';
-import { writeFileWhole } from '../../files/write-file.ts';
-import { type ChartFormat, writeCharts, writePage } from '../../files/write-report.ts';
+import { type ChartFormat, plannedCharts, writeCharts } from '../../files/write-charts.ts';
+import { writePage } from '../../files/write-report.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
 import type { TippingAnswer, TippingTask } from './tipping-worker.ts';
 
@@ -54,23 +54,35 @@ export async function findColumns(options: TippingOptions): Promise<TippingAnswe
 
 export const tippingToJson = (map: TippingMap): string => `${JSON.stringify(map, null, 2)}\n`;
 
+interface TippingFiles {
+  readonly page: boolean;
+  readonly formats: readonly ChartFormat[];
+}
+
+const writtenFormats = ({ page, formats }: TippingFiles): ChartFormat[] => [
+  ...new Set([...(page ? (['svg', 'spec'] as const) : []), ...formats]),
+];
+
+/** What `writeTippingMap` may write. */
+export const plannedTippingMap = (files: TippingFiles): PlannedName[] => [
+  'tipping.json',
+  'tipping.csv',
+  ...(files.page ? ['index.html'] : []),
+  ...plannedCharts(TIPPING_CHART_NAMES, writtenFormats(files)),
+];
+
 /** Returns the path of what to look at. */
 export async function writeTippingMap(
-  folder: string,
+  folder: OutputFolder,
   map: TippingMap,
-  {
-    page,
-    formats,
-    command,
-  }: { readonly page: boolean; readonly formats: readonly ChartFormat[]; readonly command: string },
+  options: TippingFiles & { readonly command: string },
 ): Promise<string> {
   // Files of an earlier call would show other values.
-  for (const name of ['charts', 'index.html']) rmSync(join(folder, name), { recursive: true, force: true });
-  writeFileWhole(join(folder, 'tipping.json'), tippingToJson(map));
-  writeFileWhole(join(folder, 'tipping.csv'), tippingToCsv(map));
+  folder.removeEarlier(/^(charts\/|index\.html$)/);
+  folder.write('tipping.json', tippingToJson(map));
+  folder.write('tipping.csv', tippingToCsv(map));
   const charts = (await drawOrWarn('the charts', () => tippingCharts(map))) ?? [];
-  const wanted = new Set([...(page ? (['svg', 'spec'] as const) : []), ...formats]);
-  await writeCharts(join(folder, 'charts'), charts, [...wanted], drawOrWarn);
-  const hasPage = page && (await writePage(folder, () => renderTippingPage(map, command), drawOrWarn));
-  return join(folder, hasPage ? 'index.html' : 'tipping.json');
+  await writeCharts(folder, charts, writtenFormats(options), drawOrWarn);
+  const hasPage = options.page && (await writePage(folder, () => renderTippingPage(map, options.command), drawOrWarn));
+  return folder.pathOf(hasPage ? 'index.html' : 'tipping.json');
 }

@@ -1,8 +1,8 @@
 /** Makes the runs of a search for remedies on worker threads, which stay warm from round to round. */
 
-import { join } from 'node:path';
 import { CauseSearch } from '../../../simulation/causes/cause-search.ts';
 import type { RunSearch, WantedRun } from '../../../simulation/compare/remedies/search-by-runs.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { openFinishedRuns, type Simulator, scenarioKeys, simulatorKey } from '../journal/finished-runs.ts';
 import { runExperiments } from '../run/run-experiments.ts';
 import { openWorkerPool } from '../threads/worker-pool.ts';
@@ -13,7 +13,7 @@ export interface RemedyRunOptions extends Simulator {
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** The folder of remedies.jsonl, and whether to take up what it has. */
-  readonly journal?: { readonly folder: string; readonly resume: boolean };
+  readonly journal?: { readonly folder: OutputFolder; readonly resume: boolean };
   /** After each run, with the runs of all rounds so far. */
   readonly onProgress?: (finished: number, planned: number) => void;
 }
@@ -24,7 +24,8 @@ export async function runRemedySearch(search: RunSearch, options: RemedyRunOptio
   // The candidates are not known in advance, so all runs share one key, and their names tell the scenarios apart.
   const key = simulatorKey(options);
   const journal = openFinishedRuns<CompareAnswer & { readonly run: string }>({
-    file: options.journal && join(options.journal.folder, 'remedies.jsonl'),
+    folder: options.journal?.folder,
+    name: 'remedies.jsonl',
     resume: options.journal?.resume ?? false,
     keys: [key],
     about: { fivenines: 'remedies', version, engine },

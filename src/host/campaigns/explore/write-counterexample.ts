@@ -1,11 +1,11 @@
 /** The files of a counterexample that is a list of steps. They are named after the property, and numbered from its second one on. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { renderSpaceTime } from '../../../report/space-time/render-space-time.ts';
 import { renderWalkthrough } from '../../../report/walkthrough/render-walkthrough.ts';
-import { claimName } from '../../files/claim-name.ts';
+import { claimName } from '../../files/output/claim-name.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { readBuilt, readLicences } from '../../files/read-built.ts';
-import { writeFileWhole } from '../../files/write-file.ts';
+import { portablePath } from '../../process/command-text.ts';
 import { packageVersion } from '../../process/package-version.ts';
 import type { ExplorationSubject } from './subject.ts';
 
@@ -18,6 +18,9 @@ export interface CounterexampleFiles {
   readonly page: string;
 }
 
+/** What a reader types to replay the transcript at this path. `spell` shortens each path, for a page. */
+export type ReplayText = (transcript: string, spell?: (path: string) => string) => string;
+
 export interface CounterexampleToWrite {
   readonly subject: ExplorationSubject;
   /** The steps, as the subject replays them. */
@@ -25,13 +28,15 @@ export interface CounterexampleToWrite {
   readonly isShortest?: boolean;
   /** The report of the exploration, with the annotated trace. */
   readonly report: string;
-  /** What a reader types to replay the transcript with this name. */
-  readonly replayOf: (transcript: string) => string;
+  readonly replayOf: ReplayText;
 }
 
 const NAME_LENGTH_MAX = 80;
 
-export async function writeCounterexample(folder: string, found: CounterexampleToWrite): Promise<CounterexampleFiles> {
+export async function writeCounterexample(
+  folder: OutputFolder,
+  found: CounterexampleToWrite,
+): Promise<CounterexampleFiles> {
   const { subject, transcript, isShortest, report, replayOf } = found;
   const { violation, picture } = subject.replay(transcript);
   if (violation === undefined || picture === undefined)
@@ -40,16 +45,18 @@ export async function writeCounterexample(folder: string, found: CounterexampleT
   const name = violation.property.replaceAll(/[^\w-]+/g, '-').slice(0, NAME_LENGTH_MAX);
   // Two subjects can fail with the same steps, which do not name theirs.
   const signature = `\nSubject: ${subject.name}\n`;
-  const stem = claimName(join(folder, name), {
+  const stem = claimName(folder, name, {
     ending: `.${subject.extension}`,
     content: transcript,
     siblings: ['.txt', '.html'],
-    isOwn: (other) => !existsSync(`${other}.txt`) || readFileSync(`${other}.txt`, 'utf8').includes(signature),
+    isOwn: (other) =>
+      !folder.has(`${other}.txt`) || readFileSync(folder.pathOf(`${other}.txt`), 'utf8').includes(signature),
   });
-  const files = { transcript: `${stem}.${subject.extension}`, trace: `${stem}.txt`, page: `${stem}.html` };
-  const command = replayOf(files.transcript);
+  const path = folder.pathOf(stem);
+  const files = { transcript: `${path}.${subject.extension}`, trace: `${path}.txt`, page: `${path}.html` };
+  const command = replayOf(portablePath(files.transcript), portablePath);
   // Before the page is awaited, so that a concurrent check finds the signature.
-  writeFileWhole(files.trace, `${report}${signature}Replay: ${command}\n`);
+  folder.write(`${stem}.txt`, `${report}${signature}Replay: ${replayOf(files.transcript)}\n`);
   const kind = isShortest ? 'a shortest counterexample' : 'a counterexample';
   const page =
     'lanes' in picture
@@ -62,6 +69,6 @@ export async function writeCounterexample(folder: string, found: CounterexampleT
           command,
           test: subject.regressionTest?.(transcript),
         });
-  writeFileWhole(files.page, page);
+  folder.write(`${stem}.html`, page);
   return files;
 }

@@ -67,8 +67,11 @@ export class ClassTable {
   readonly given = new Set<string>();
   /** The id of the student who owns each page, under any settings. Names are in lower case, since some file systems ignore case. */
   private readonly owners = new Map<string, string>();
+  private readonly canWrite: (page: string) => boolean;
 
-  constructor(updates: readonly TableUpdate[]) {
+  /** `canWrite`: whether no file of the user has the name of a page. */
+  constructor(updates: readonly TableUpdate[], canWrite: (page: string) => boolean) {
+    this.canWrite = canWrite;
     for (const update of updates) this.apply(update);
   }
 
@@ -109,7 +112,7 @@ export class ClassTable {
   private claimPage(name: string, id: string): string {
     for (let number = 1; ; number++) {
       const page = `${stemOf(name)}${number === 1 ? '' : `-${number}`}.html`;
-      if ((this.owners.get(page.toLowerCase()) ?? id) !== id) continue;
+      if ((this.owners.get(page.toLowerCase()) ?? id) !== id || !this.canWrite(page)) continue;
       this.owners.set(page.toLowerCase(), id);
       return page;
     }

@@ -1,8 +1,9 @@
 /** The journal of `grade`. It has a line for each verdict, and one for the rows that each command has put into the table. */
 import { readFileSync, realpathSync } from 'node:fs';
-import { extname, join, resolve } from 'node:path';
+import { extname, resolve } from 'node:path';
 import type { Solution } from '../../files/find-solutions.ts';
 import { explain } from '../../files/input.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { loopLimitSeconds } from '../../plugins/endless-loop.ts';
 import { codeDigests } from '../../plugins/plugin-files.ts';
 import { shortPath } from '../../plugins/plugin-frames.ts';
@@ -39,6 +40,8 @@ function contentOf({ path, fault }: Solution): string {
 const failureKey = (key: string, { path }: Solution): string =>
   digestOf([key, shortPath(resolve(path)), loopLimitSeconds()]);
 
+export const GRADE_JOURNAL = 'grades.jsonl';
+
 export class GradeJournal {
   readonly file: string;
   /** The digest of the settings. */
@@ -51,13 +54,13 @@ export class GradeJournal {
   private readonly folder: string;
 
   /** `folder` must exist. */
-  constructor(folder: string, { labFile, seed, runs, build }: GradeSettings) {
-    this.file = join(folder, 'grades.jsonl');
-    this.folder = realpathSync(folder);
+  constructor(folder: OutputFolder, { labFile, seed, runs, build }: GradeSettings) {
+    this.file = folder.pathOf(GRADE_JOURNAL);
+    this.folder = realpathSync(folder.path);
     const lab = codeDigests([labFile]);
     const settingsOf = ({ version, engine }: StoredBuild): string => digestOf([lab, seed, runs, { version, engine }]);
     this.settings = settingsOf(build);
-    this.journal = openJournal(this.file, { fivenines: 'grade', ...build }, (record, header) => {
+    this.journal = openJournal(folder, GRADE_JOURNAL, { fivenines: 'grade', ...build }, (record, header) => {
       const settings = String(record.settings);
       const isOfTable = settings === settingsOf(header);
       const hasRun = (key?: string): boolean => (this.gradeOf({ settings, key })?.verdict ?? 'failed') !== 'failed';

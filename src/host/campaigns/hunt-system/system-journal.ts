@@ -1,6 +1,7 @@
 /** The finished chunks of the hunt of a system, kept in a journal for `--resume` and `merge`. */
 import { runsOfSystemChunk, type SearchedChunk } from '../../../search/protocols/search/search-chunk.ts';
 import { BadSystem } from '../../../search/protocols/system.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import type { Build } from '../../process/build.ts';
 import {
   isWrittenBy,
@@ -22,16 +23,18 @@ export interface SystemJournalOptions {
   readonly sources: readonly string[];
 }
 
+export const SYSTEM_JOURNAL = 'system-hunt.jsonl';
+
 export class SystemJournal {
   private readonly found = new Map<number, SearchedChunk>();
   private readonly journal: Journal;
   private readonly options: SystemJournalOptions;
 
-  constructor(file: string, options: SystemJournalOptions) {
+  constructor(folder: OutputFolder, options: SystemJournalOptions) {
     this.options = options;
     for (const source of options.sources)
       for (const { record, header } of readRecords(source)) this.take(record, header);
-    this.journal = openJournal(file, { fivenines: 'hunt', ...options.build }, () => {});
+    this.journal = openJournal(folder, SYSTEM_JOURNAL, { fivenines: 'hunt', ...options.build }, () => {});
   }
 
   get chunks(): SearchedChunk[] {

@@ -1,7 +1,7 @@
 /** What a hunt leaves in its folder: hunt.json, and for each finding the scenario that replays it, its annotated trace and its pages. */
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { SECOND } from '../../../core/time.ts';
 import type { UsedPlugin } from '../../../engine/measure/result.ts';
 import { type FindingToRender, printFinding, renderFinding } from '../../../search/hunt/explain/render-finding.ts';
@@ -14,10 +14,10 @@ import { describeShape } from '../../../search/hunt/shrink/describe-shape.ts';
 import type { TriedCounts } from '../../../search/hunt/tried.ts';
 import { MESSAGE_STORM } from '../../../simulation/event-limit.ts';
 import { BundleError, engineWith } from '../../files/bundle-engine.ts';
-import { renameFile } from '../../files/rename-file.ts';
-import { freeName, writeFileWhole } from '../../files/write-file.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
+import { freeName } from '../../files/write-file.ts';
 import { readScene, writePlayground } from '../../files/write-playground.ts';
-import { replayCommand } from '../../process/command-text.ts';
+import { portableReplay } from '../../process/command-text.ts';
 import type { FindingGroup } from './finding-groups.ts';
 import type { Hunted } from './hunt-all.ts';
 import { HANG } from './hunt-threads.ts';
@@ -26,9 +26,16 @@ import type { Replayer } from './replay-finding.ts';
 /** The end of the name of the page in which a finding can be played. */
 const PLAY = '.play.html';
 
-/** The scenario file of a group. */
-const findingFile = (folder: string, { property, number }: FindingGroup): string =>
-  join(folder, `${property}-${number}.yaml`);
+const PAGE_ENDINGS = ['.txt', '.html', PLAY];
+const ENDINGS = ['.yaml', ...PAGE_ENDINGS];
+
+/** The name of a group's scenario file. If the user has a file of its usual names, such as an edited finding, the name gets `-new`. */
+function findingName(folder: OutputFolder, { property, number }: FindingGroup): string {
+  for (let attempt = 0; ; attempt++) {
+    const stem = `${property}-${number}${['', '-new'][attempt] ?? `-new${attempt}`}`;
+    if (ENDINGS.every((ending) => folder.canWrite(stem + ending))) return `${stem}.yaml`;
+  }
+}
 
 /** The file beside a finding's scenario that has another ending. */
 const sibling = (file: string, ending: string): string => file.replace(/\.yaml$/, ending);
@@ -38,6 +45,8 @@ export interface FindingFiles {
   write(group: FindingGroup): Promise<void>;
   /** Those that are not there, or were not: a call before this one may have been killed too soon. */
   complete(groups: readonly FindingGroup[]): Promise<void>;
+  /** The path of a group's scenario file, once `complete` has ended. */
+  fileOf(group: FindingGroup): string;
   /** The files that do not reproduce their violation, with what happens instead. `complete` has replayed all files. */
   readonly replayProblems: ReadonlyMap<string, string>;
 }
@@ -53,8 +62,16 @@ export interface FindingFilesOptions {
   readonly onMoved: (file: string, to: string) => void;
 }
 
-export function openFindingFiles(folder: string, options: FindingFilesOptions): FindingFiles {
+export function openFindingFiles(folder: OutputFolder, options: FindingFilesOptions): FindingFiles {
   const written = new Set<string>();
+  /** By property and number. */
+  const names = new Map<string, string>();
+  const chooseName = (group: FindingGroup): string => {
+    const name = findingName(folder, group);
+    names.set(`${group.property} ${group.number}`, name);
+    return name;
+  };
+  const nameOf = (group: FindingGroup): string => names.get(`${group.property} ${group.number}`) ?? chooseName(group);
   const replayProblems = new Map<string, string>();
   /** Returns whether the file reproduces the violation. */
   const replay = async (file: string, { property, best }: FindingGroup): Promise<boolean> => {
@@ -68,20 +85,21 @@ export function openFindingFiles(folder: string, options: FindingFilesOptions): 
     return problem === undefined;
   };
   const writeNow = async (group: FindingGroup): Promise<void> => {
-    const file = findingFile(folder, group);
-    if (!written.has(file) && existsSync(file) && options.isOfOthers(group.property)) {
-      options.onMoved(file, moveAside(file));
+    const name = chooseName(group);
+    const file = folder.pathOf(name);
+    if (!written.has(name) && folder.has(name) && options.isOfOthers(group.property)) {
+      options.onMoved(file, folder.pathOf(moveAside(folder, name)));
     }
-    written.add(file);
+    written.add(name);
     const { version, plugins, run } = options;
-    const finding = { plan: group.best.plan, command: replayCommand(file, plugins), version, run };
+    const finding = { plan: group.best.plan, command: portableReplay(file, plugins), version, run };
     const yaml = printFinding(finding, { ...group.best, property: group.property });
-    writeFileWhole(file, yaml);
+    folder.write(name, yaml);
     // Pages that are already there show an earlier finding.
-    for (const ending of ['.txt', '.html', PLAY]) rmSync(sibling(file, ending), { force: true });
+    for (const ending of PAGE_ENDINGS) folder.remove(sibling(name, ending));
     const replays = await replay(file, group);
     // A trace would require running a hang to its end.
-    if (group.property !== HANG) await writePages(file, { ...finding, yaml, replays }, group, plugins);
+    if (group.property !== HANG) await writePages(folder, name, { ...finding, yaml, replays }, group, plugins);
   };
   // One at a time: two threads may improve the same group, and a file must not change during its replay.
   let queue = Promise.resolve();
@@ -92,13 +110,15 @@ export function openFindingFiles(folder: string, options: FindingFilesOptions): 
   };
   return {
     write,
+    fileOf: (group) => folder.pathOf(nameOf(group)),
     replayProblems,
     async complete(groups) {
       for (const group of groups) {
-        const file = findingFile(folder, group);
-        if (written.has(file)) continue;
-        // A file of an earlier call is written again if it was changed, or if that call ended before its pages.
-        const isThere = existsSync(sibling(file, group.property === HANG ? '.yaml' : '.html'));
+        const name = nameOf(group);
+        if (written.has(name)) continue;
+        const file = folder.pathOf(name);
+        // A file of an earlier call is written again if it is gone, or if that call ended before its pages.
+        const isThere = folder.has(name) && (group.property === HANG || folder.has(sibling(name, '.html')));
         if (!isThere || options.isOfOthers(group.property) || !(await replay(file, group))) await write(group);
       }
     },
@@ -106,24 +126,23 @@ export function openFindingFiles(folder: string, options: FindingFilesOptions): 
 }
 
 /** Renames a finding's file, with its trace and page. Returns the new name. */
-function moveAside(file: string): string {
-  const name = freeName(file);
-  for (const ending of ['.yaml', '.txt', '.html', PLAY]) {
-    const [from, to] = [file, name].map((each) => sibling(each, ending));
-    if (existsSync(from)) renameFile(from, to);
-  }
+function moveAside(folder: OutputFolder, file: string): string {
+  const isFree = (path: string): boolean => ENDINGS.every((ending) => !existsSync(sibling(path, ending)));
+  const name = basename(freeName(folder.pathOf(file), isFree));
+  for (const ending of ENDINGS) folder.rename(sibling(file, ending), sibling(name, ending));
   // The replay command and the link to the playground name the files.
   const [was, is] = [file, name].map((each) => basename(each, '.yaml'));
   for (const ending of ['.yaml', '.txt', '.html']) {
     const moved = sibling(name, ending);
-    if (!existsSync(moved)) continue;
-    const text = readFileSync(moved, 'utf8');
-    writeFileWhole(moved, text.replaceAll(`${was}${PLAY}`, `${is}${PLAY}`).replaceAll(`${was}.yaml`, `${is}.yaml`));
+    if (!folder.has(moved)) continue;
+    const text = readFileSync(folder.pathOf(moved), 'utf8');
+    folder.write(moved, text.replaceAll(`${was}${PLAY}`, `${is}${PLAY}`).replaceAll(`${was}.yaml`, `${is}.yaml`));
   }
   return name;
 }
 
 async function writePages(
+  folder: OutputFolder,
   file: string,
   { yaml, replays, ...finding }: FindingToRender & { readonly yaml: string; readonly replays: boolean },
   { property, best }: FindingGroup,
@@ -133,9 +152,9 @@ async function writePages(
   const canPlay =
     replays && property !== MESSAGE_STORM && !usesVm(best.plan) && (await whyNotBundled(plugins)) === undefined;
   try {
-    const rendered = await renderFinding({ ...finding, play: canPlay ? basename(playground) : undefined });
-    writeFileWhole(sibling(file, '.txt'), rendered.text);
-    writeFileWhole(sibling(file, '.html'), rendered.html);
+    const rendered = await renderFinding({ ...finding, play: canPlay ? playground : undefined });
+    folder.write(sibling(file, '.txt'), rendered.text);
+    folder.write(sibling(file, '.html'), rendered.html);
   } catch (error) {
     // The plan of a protocol that is not deterministic may violate nothing this time.
     if (replays || !(error instanceof RangeError)) throw error;
@@ -143,7 +162,7 @@ async function writePages(
   const read = canPlay ? readScene({ name: file, text: yaml, sha256: '' }) : undefined;
   if (!read?.ok) return;
   const start = { time: Math.round(best.atSeconds * SECOND) };
-  await writePlayground(playground, {
+  await writePlayground(folder, playground, {
     version: finding.version,
     scenes: [read.scene],
     start,
@@ -199,14 +218,18 @@ export async function findingPages(
  * Writes a finding before it is shrunk, so that users need not wait. Returns the path of the scenario that replays it.
  */
 export function writeFound(
-  folder: string,
+  folder: OutputFolder,
   { plan, violation, run }: Finding,
   version: string,
   plugins: readonly string[],
 ): string {
-  const file = join(folder, 'found', `${violation.property}-${run}.yaml`);
-  writeFileWhole(file, printFinding({ plan, version, command: replayCommand(file, plugins) }, violation));
-  return file;
+  for (let number = 1; ; number++) {
+    const name = `found/${violation.property}-${run}${number === 1 ? '' : `-${number}`}.yaml`;
+    if (existsSync(folder.pathOf(name)) && !folder.has(name)) continue;
+    const file = folder.pathOf(name);
+    folder.write(name, printFinding({ plan, version, command: portableReplay(file, plugins) }, violation));
+    return file;
+  }
 }
 
 export interface HuntResult {
@@ -276,15 +299,14 @@ export function huntResult(
     | 'undecided'
     | 'fingerprint'
   >,
-  folder: string,
-  replayProblems: ReadonlyMap<string, string>,
+  { fileOf, replayProblems }: Pick<FindingFiles, 'fileOf' | 'replayProblems'>,
 ): HuntResult {
   const { runs, seconds, runsPerSecond, states, tried, interrupted, failures, groups } = hunted;
   const findings = groups.map((group): HuntFinding => {
     const { plan, detail, atSeconds } = group.best;
     const { property, run, count } = group;
     const decisions = plan.faults.length + plan.adminOperations.length + plan.operations.length;
-    const file = findingFile(folder, group);
+    const file = fileOf(group);
     const replayProblem = replayProblems.get(file);
     return {
       property,

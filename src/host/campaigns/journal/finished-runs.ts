@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { codeDigests } from '../../plugins/plugin-files.ts';
 import type { Build } from '../../process/build.ts';
 import { ensureRoom } from '../../process/memory.ts';
@@ -23,7 +24,9 @@ export interface Amount {
 
 export interface FinishedRunsOptions<Run> {
   /** Undefined: the runs are only kept in memory. */
-  readonly file: string | undefined;
+  readonly folder: OutputFolder | undefined;
+  /** That of the journal. */
+  readonly name: string;
   readonly about: JournalHeader & Build;
   /** The keys of the scenarios that this call simulates. Undefined if they are not known in advance. */
   readonly keys: readonly string[] | undefined;
@@ -35,7 +38,7 @@ export interface FinishedRunsOptions<Run> {
   readonly shards?: readonly string[];
 }
 
-export interface FinishedRuns<Run> extends Pick<Journal, 'foreign' | 'bytes' | 'movedTo'> {
+export interface FinishedRuns<Run> extends Pick<Journal, 'foreign' | 'bytes'> {
   /** By key and name: one that was taken up or appended. */
   find(key: string, name: string | number): Run | undefined;
   /** Whether the journal has it, taken up or not. */
@@ -48,7 +51,7 @@ export interface FinishedRuns<Run> extends Pick<Journal, 'foreign' | 'bytes' | '
 }
 
 export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOptions<Run>): FinishedRuns<Run> {
-  const { file, about, keys, nameOf, resume } = options;
+  const { folder, about, keys, nameOf, resume } = options;
   const wanted = new Set(keys);
   const known = new Map<string, Run | undefined>();
   const own = { runs: 0, seconds: 0 };
@@ -67,7 +70,7 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     if (serves) known.set(id, resume ? run : undefined);
     if (resume) ensureRoom(`the results of ${known.size} finished runs`);
   };
-  const journal = file === undefined ? undefined : openJournal(file, about, take);
+  const journal = folder && openJournal(folder, options.name, about, take);
   const append = (key: string, run: Run): void => {
     const id = `${key} ${nameOf(run)}`;
     if (!known.has(id)) journal?.append({ scenario: key, ...(run as object) });
@@ -87,7 +90,6 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     others,
     foreign: journal?.foreign ?? [],
     bytes: journal?.bytes ?? 0,
-    ...(journal?.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
   };
 }
 

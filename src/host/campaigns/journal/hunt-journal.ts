@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Campaign, CampaignOptions, MetStates, RunTally } from '../../../search/hunt/campaign.ts';
 import type { Finding } from '../../../search/hunt/finding.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import type { Build } from '../../process/build.ts';
 import type { HuntedChunk } from '../hunt/hunt-chunk.ts';
 import type { ShrinkAnswer } from '../hunt/hunt-tasks.ts';
@@ -55,7 +56,6 @@ export interface HuntJournal {
   /** Whether this build has written anything of another hunt. */
   readonly hasOtherHunts: boolean;
   readonly bytes: number;
-  readonly movedTo?: string;
   /** Whether the files of a property's findings were there before this hunt, and are of another one. */
   isOfOthers(property: string): boolean;
   progress(totals: HuntTotals, stage: Campaign['stage']): void;
@@ -67,6 +67,8 @@ export interface HuntJournal {
   /** All of them, in their order. */
   chunks(): readonly HuntedChunk[];
 }
+
+export const HUNT_JOURNAL = 'hunt.jsonl';
 
 /** Characters that no later call needs and that may lie about: some minutes of hunting. */
 const OUTDATED_MAX = 1 << 25;
@@ -82,7 +84,7 @@ const NOTHING: HuntPast = {
 
 /** `shards`: journals whose chunks are written here as well. */
 export function openHuntJournal(
-  file: string,
+  folder: OutputFolder,
   key: HuntKey,
   resume: boolean,
   shards: readonly string[] = [],
@@ -93,7 +95,7 @@ export function openHuntJournal(
   /** By property: whether the findings that were written last belong to this hunt. */
   const own = new Map<string, boolean>();
   let hasOtherHunts = false;
-  const journal = openJournal(file, { fivenines: 'hunt', ...key }, (record, header) => {
+  const journal = openJournal(folder, HUNT_JOURNAL, { fivenines: 'hunt', ...key }, (record, header) => {
     const isOwn = isOf(header, key);
     hasOtherHunts ||= !isOwn && isWrittenBy(header, key);
     if (record.type === 'shrunk') own.set((record.finding as Finding).violation.property, isOwn);
@@ -139,7 +141,6 @@ export function openHuntJournal(
     foreign: journal.foreign,
     hasOtherHunts,
     bytes: journal.bytes,
-    ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
     isOfOthers: (property) => before.get(property) !== true,
     progress(totals, { firstRun, met }) {
       // Up to there it is written already.

@@ -10,11 +10,9 @@
  * Formats before 4 (numbered 3, 2 or not at all) name no engine, so their lines are kept and counted but never resumed.
  * The process that opens a journal must hold the lock of its folder (`folder-lock.ts`).
  */
-import { closeSync, existsSync, openSync, readSync, truncateSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { jsonParts, parseJson } from '../../files/json.ts';
-import { renameFile } from '../../files/rename-file.ts';
-import { appendParts, checkGuards, freeName, makeFolder, writeParts } from '../../files/write-file.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { type Build, describeBuild, isSameBuild, type StoredBuild } from '../../process/build.ts';
 
 const FORMAT = 4;
@@ -51,19 +49,20 @@ export interface Journal {
   readonly bytes: number;
   /** In the order in which those builds first wrote. */
   readonly foreign: readonly ForeignWork[];
-  /** Where a file went that was in the way and is no journal. */
-  readonly movedTo?: string;
 }
 
 /**
  * Hands what is there to `take`, in the order written. Lines that were cut off by a kill are left out. `about`: the header of
- * what will be appended.
+ * what will be appended. Throws a UsageError if the user has a file of that name.
  */
 export function openJournal(
-  file: string,
+  folder: OutputFolder,
+  name: string,
   about: JournalHeader & Build,
   take: (record: JournalRecord, header: JournalHeader) => void,
 ): Journal {
+  folder.requireWritable([name]);
+  const file = folder.pathOf(name);
   const header = JSON.stringify(withFormat(about));
   const counts = new Map<string, number>();
   let lastWriter: string | undefined;
@@ -73,30 +72,21 @@ export function openJournal(
     take(record, writer);
   });
   const foreign = [...counts].map(([build, records]) => ({ build, records, isLast: build === lastWriter }));
-  const movedTo = found === 'none' ? freeName(file) : undefined;
-  if (movedTo !== undefined) renameFile(file, movedTo);
-  let last = found === 'none' ? '' : found.lastHeader;
-  /** Bytes of whole lines, where half a line follows them. */
-  let torn = found === 'none' ? undefined : found.torn;
+  let { lastHeader: last, torn } = found;
   const write = (record?: JournalRecord): void => {
-    if (torn !== undefined) {
-      checkGuards(file);
-      truncateSync(file, torn);
-    }
-    torn = undefined;
-    appendParts(file, function* (size) {
+    function* linesAfter(size: number): Generator<string> {
       if (last !== header || size === 0) yield `${header}\n`;
       if (record === undefined) return;
       yield* jsonParts(record);
       yield '\n';
-    });
+    }
+    folder.append(name, linesAfter, torn);
+    torn = undefined;
     last = header;
   };
-  makeFolder(dirname(file));
   if (last === '') write();
-  const prune: Journal['prune'] = (isOutdated) => writeParts(file, linesWithout(file, isOutdated));
-  const bytes = found === 'none' ? 0 : found.bytes;
-  return { append: write, prune, bytes, foreign, ...(movedTo === undefined ? {} : { movedTo }) };
+  const prune: Journal['prune'] = (isOutdated) => folder.write(name, linesWithout(file, isOutdated));
+  return { append: write, prune, bytes: found.bytes, foreign };
 }
 
 /** The number stands second, where people look for it. */
@@ -117,27 +107,23 @@ function* linesWithout(file: string, isOutdated: Parameters<Journal['prune']>[0]
 interface Found {
   readonly bytes: number;
   readonly lastHeader: string;
+  /** Bytes of whole lines, where half a line follows them. */
   readonly torn: number | undefined;
 }
 
-/** `none`: the file is something else. */
-function readJournal(file: string, take: (record: JournalRecord, header: JournalHeader) => void): Found | 'none' {
+function readJournal(file: string, take: (record: JournalRecord, header: JournalHeader) => void): Found {
   let header: JournalHeader | undefined;
   let lastHeader = '';
   let size = 0;
   try {
     for (const { bytes, whole } of readLines(file)) {
-      if (!whole) {
-        if (header === undefined && !BEGUN.startsWith(bytes.toString('utf8', 0, BEGUN.length))) return 'none';
-        return { lastHeader, bytes: size, torn: size };
-      }
+      if (!whole) return { lastHeader, bytes: size, torn: size };
       size += bytes.length + 1;
       const record = recordOf(bytes);
       if (typeof record?.fivenines === 'string') {
         header = record as JournalHeader;
         lastHeader = bytes.toString('utf8');
-      } else if (header === undefined) return 'none';
-      else if (record !== undefined) take(record, header);
+      } else if (header !== undefined && record !== undefined) take(record, header);
     }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
@@ -163,9 +149,6 @@ export function* readRecords(file: string): Generator<HeadedRecord> {
     else if (record !== undefined && header !== undefined) yield { record, header };
   }
 }
-
-/** How every journal begins. */
-const BEGUN = '{"fivenines":"';
 
 /** undefined for what was cut off by a kill and written over since. */
 function recordOf(line: Buffer): JournalRecord | undefined {

@@ -1,13 +1,13 @@
 /** The finished runs of `fivenines run` in the journal of its folder. */
-import { join } from 'node:path';
 import type { Override } from '../../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { FinishedRun } from '../../../simulation/assemble-result.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { seedsOf } from '../run/simulate-all.ts';
 import { type FinishedRuns, openFinishedRuns, type Simulator, scenarioKeys } from './finished-runs.ts';
 
 export interface RunJournalOptions extends Simulator {
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly scenario: Scenario;
   /** The overrides from the command line, except those that select the seeds. */
   readonly overrides: readonly Override[];
@@ -31,12 +31,13 @@ export interface RunJournal extends Omit<FinishedRuns<FinishedRun>, 'find' | 'ha
 
 export function openRunJournal(options: RunJournalOptions): RunJournal {
   const { folder, scenario, version, engine, overrides, plugins, skip, timelineSeed, resume, shards } = options;
-  const file = join(folder, 'runs.jsonl');
+  const name = 'runs.jsonl';
   const [key] = scenarioKeys([scenario], options);
   const settings = JSON.stringify([overrides, plugins, skip]);
   const { sha256 } = scenario;
   const { find, has, append, ...rest } = openFinishedRuns<FinishedRun>({
-    file,
+    folder,
+    name,
     about: { fivenines: 'runs', version, engine, sha256, settings, timelineSeed },
     keys: [key],
     // A run with its timeline is stored separately from the same run without one, because the report needs the timeline.
@@ -52,7 +53,13 @@ export function openRunJournal(options: RunJournalOptions): RunJournal {
     const run = find(key, name);
     if (run !== undefined) known.set(seed, run);
   }
-  return { ...rest, file, known, there, append: ({ result, wallSeconds }) => append(key, { result, wallSeconds }) };
+  return {
+    ...rest,
+    file: folder.pathOf(name),
+    known,
+    there,
+    append: ({ result, wallSeconds }) => append(key, { result, wallSeconds }),
+  };
 }
 
 const nameOf = (seed: number, timeline: boolean): string => (timeline ? `${seed} with its timeline` : `${seed}`);

@@ -1,8 +1,7 @@
 /** How a campaign goes, in the folder of what it makes: campaign.json, and campaign.html for people, rewritten while it lasts. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { CampaignFinding, CampaignMoment, CampaignStatus } from '../../../report/campaign/campaign-status.ts';
-import { writeFileWhole } from '../../files/write-file.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 
 export interface CampaignPage {
   update(known: Partial<Omit<CampaignStatus, 'findings' | 'course'>>): void;
@@ -13,6 +12,8 @@ export interface CampaignPage {
   end(state: CampaignStatus['state']): Promise<void>;
 }
 
+export const CAMPAIGN_FILES = ['campaign.json', 'campaign.html'];
+
 const LOOK_EVERY_MS = 5000;
 /** Drawing the page is most of what a coordinator computes, perhaps on a core that a worker needs. Findings are shown at once. */
 const DRAW_EVERY_MS = 30_000;
@@ -22,7 +23,7 @@ const MOMENTS_MAX = 240;
 export type CampaignAbout = Pick<CampaignStatus, 'version' | 'id' | 'of' | 'label' | 'command' | 'wanted'>;
 
 /** `resume`: whether to go on from what lies there, if it is the same campaign. */
-export function openCampaignPage(folder: string, about: CampaignAbout, resume: boolean): CampaignPage {
+export function openCampaignPage(folder: OutputFolder, about: CampaignAbout, resume: boolean): CampaignPage {
   const begin = Date.now();
   const past = resume ? readStatus(folder, about.id) : undefined;
   let status: CampaignStatus = {
@@ -60,12 +61,12 @@ export function openCampaignPage(folder: string, about: CampaignAbout, resume: b
   };
   const write = async (): Promise<void> => {
     look();
-    writeFileWhole(join(folder, 'campaign.json'), `${JSON.stringify(status, null, 2)}\n`);
+    folder.write('campaign.json', `${JSON.stringify(status, null, 2)}\n`);
     const news = [status.findings.length, status.workers.length, status.canary].join();
     if (news === drawn.news && status.now - drawn.at < DRAW_EVERY_MS && status.state === 'under way') return;
     // It brings what draws charts, which takes a moment to load.
     const { renderCampaignPage } = await import('../../../report/campaign/render-campaign-page.ts');
-    writeFileWhole(join(folder, 'campaign.html'), await renderCampaignPage(status));
+    folder.write('campaign.html', await renderCampaignPage(status));
     drawn = { news, at: status.now };
   };
   // A full disk is told by what matters more.
@@ -103,9 +104,9 @@ export function openCampaignPage(folder: string, about: CampaignAbout, resume: b
 }
 
 /** undefined where there is none, or of another campaign. */
-function readStatus(folder: string, id: string): CampaignStatus | undefined {
+function readStatus(folder: OutputFolder, id: string): CampaignStatus | undefined {
   try {
-    const status = JSON.parse(readFileSync(join(folder, 'campaign.json'), 'utf8')) as CampaignStatus;
+    const status = JSON.parse(readFileSync(folder.pathOf('campaign.json'), 'utf8')) as CampaignStatus;
     return status.schema === 1 && status.id === id ? status : undefined;
   } catch {
     return undefined;

@@ -3,12 +3,11 @@
  * has ended, and the folder has only runs of the present command. A pattern such as `records/requests/*.csv` thus reads no other rows.
  */
 
-import { constants, copyFileSync, existsSync, readdirSync, readFileSync, rmdirSync, rmSync, statSync } from 'node:fs';
+import { constants, copyFileSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { RECORDS_FORMAT, TABLE_NAMES, type TableName } from '../../../simulation/records/tables.ts';
-import { renameFile } from '../../files/rename-file.ts';
-import { appendParts, checkGuards, makeFolder, temporaryName, writeParts } from '../../files/write-file.ts';
-import { UsageError } from '../../process/usage-error.ts';
+import { RECORDS_FORMAT, type TableName } from '../../../simulation/records/tables.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
+import { makeFolder } from '../../files/write-file.ts';
 import type { RecordsTask, TableSizes } from './record-writer.ts';
 
 export interface RecordsRequest {
@@ -19,7 +18,7 @@ export interface RecordsRequest {
 
 export interface RecordFolderOptions extends RecordsRequest {
   /** That of the report. */
-  readonly folder: string;
+  readonly folder: OutputFolder;
   /** `key`: see `scenarioKeys`. */
   readonly variants: readonly { readonly name: string; readonly key: string }[];
   readonly resume: boolean;
@@ -48,11 +47,11 @@ export interface IndexedRun {
 }
 
 const INDEX = 'index.jsonl';
-/** With the temporary names. */
-const OWN_FILE = /^\d+-\d+\.csv(\.\d+\.tmp)?$/;
+export const RECORDS_INDEX = `records/${INDEX}`;
+export const RUN_FILE = /^\d+-\d+\.csv$/;
 
-export const recordsIn = (report: string): string => join(report, 'records');
-export const hasRecords = (report: string): boolean => existsSync(join(recordsIn(report), INDEX));
+const recordsIn = (report: string): string => join(report, 'records');
+const nameIn = (table: string, file: string): string => `records/${table}/${file}`;
 
 const fileOf = ({ variant, seed }: RunOfVariant): string => `${variant + 1}-${seed}.csv`;
 export const bytesOf = ({ tables }: IndexedRun): number =>
@@ -65,7 +64,7 @@ function reusableRuns(folder: string, { tables, variants }: RecordFolderOptions)
   if (header?.format !== RECORDS_FORMAT || `${header.tables}` !== `${tables}`) return [];
   const sizeOf = (table: string, file: string) => statSync(join(folder, table, file), { throwIfNoEntry: false })?.size;
   return (runs as unknown as IndexedRun[]).filter(({ variant, scenario, file, tables: sizes }) => {
-    const wanted = OWN_FILE.test(file) ? variants[Number.parseInt(file, 10) - 1] : undefined;
+    const wanted = RUN_FILE.test(file) ? variants[Number.parseInt(file, 10) - 1] : undefined;
     if (wanted?.name !== variant || wanted.key !== scenario || !sizes) return false;
     return Object.entries(sizes).every(
       ([table, size]) => tables.includes(table as TableName) && sizeOf(table, file) === size?.bytes,
@@ -92,11 +91,7 @@ export class RecordFolder {
   /** Removes the records of earlier commands, except those that `resume` can use. */
   constructor(options: RecordFolderOptions) {
     this.options = options;
-    this.path = recordsIn(options.folder);
-    if (!hasRecords(options.folder) && this.ownFiles().length > 0)
-      throw new UsageError(
-        `${this.path} has CSV files but no ${INDEX}, so they may be yours: move them, or choose another --out`,
-      );
+    this.path = recordsIn(options.folder.path);
     for (const run of options.resume ? reusableRuns(this.path, options) : []) this.runs.set(run.file, run);
     this.tidy(false);
     for (const shard of options.shards ?? []) this.copyFrom(recordsIn(shard));
@@ -109,13 +104,11 @@ export class RecordFolder {
   }
 
   taskOf(run: RunOfVariant): RecordsTask {
-    const { variants, tables, limit } = this.options;
+    const { folder, variants, tables, limit } = this.options;
     return {
-      folder: this.path,
-      file: fileOf(run),
       variant: variants[run.variant].name,
       seed: run.seed,
-      tables,
+      files: tables.map((table) => ({ table, path: folder.reserve(nameIn(table, fileOf(run))) })),
       limit,
       room: this.room,
     };
@@ -136,11 +129,9 @@ export class RecordFolder {
   }
 
   private add(run: IndexedRun): void {
-    for (const table of Object.keys(run.tables)) {
-      const file = join(this.path, table, run.file);
-      renameFile(temporaryName(file), file, () => checkGuards(file));
-    }
-    appendParts(join(this.path, INDEX), () => [`${JSON.stringify(run)}\n`]);
+    const { folder } = this.options;
+    for (const table of Object.keys(run.tables)) folder.commit(nameIn(table, run.file));
+    folder.append(RECORDS_INDEX, () => [`${JSON.stringify(run)}\n`]);
     this.runs.set(run.file, run);
   }
 
@@ -148,34 +139,27 @@ export class RecordFolder {
     for (const run of reusableRuns(folder, this.options)) {
       if (this.runs.has(run.file)) continue;
       for (const table of Object.keys(run.tables)) {
-        const file = join(this.path, table, run.file);
-        makeFolder(dirname(file));
-        copyFileSync(join(folder, table, run.file), temporaryName(file), constants.COPYFILE_FICLONE);
+        const temporary = this.options.folder.reserve(nameIn(table, run.file));
+        makeFolder(dirname(temporary));
+        copyFileSync(join(folder, table, run.file), temporary, constants.COPYFILE_FICLONE);
       }
       this.add(run);
     }
   }
 
-  private ownFiles(): { readonly table: TableName; readonly file: string }[] {
-    return TABLE_NAMES.filter((table) => existsSync(join(this.path, table))).flatMap((table) =>
-      readdirSync(join(this.path, table)).flatMap((file) => (OWN_FILE.test(file) ? { table, file } : [])),
-    );
-  }
-
   /** Removes the files of other runs, which also makes room on a full disk, and writes the index anew. */
   private tidy(complete: boolean): void {
-    const index = join(this.path, INDEX);
-    checkGuards(index);
-    for (const { table, file } of this.ownFiles())
-      if (this.runs.get(file)?.tables[table] === undefined) rmSync(join(this.path, table, file));
-    for (const folder of TABLE_NAMES.map((table) => join(this.path, table)))
-      if (existsSync(folder) && readdirSync(folder).length === 0) rmdirSync(folder);
+    const { folder } = this.options;
+    for (const name of folder.listed(/^records\/.+\//)) {
+      const [, table, file] = name.split('/');
+      if (this.runs.get(file)?.tables[table as TableName] === undefined) folder.remove(name);
+    }
     const header = { fivenines: 'records', format: RECORDS_FORMAT, tables: this.options.tables, complete };
     const runs = [...this.runs.values()].sort(
       (a, b) => Number.parseInt(a.file, 10) - Number.parseInt(b.file, 10) || a.seed - b.seed,
     );
-    writeParts(
-      index,
+    folder.write(
+      RECORDS_INDEX,
       [header, ...runs].map((line) => `${JSON.stringify(line)}\n`),
     );
   }

@@ -1,21 +1,19 @@
 /** Writes the rows of one run as CSV, in the thread that simulates it. The files keep temporary names until `RecordFolder` takes them. */
 
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { csvField } from '../../../core/sanitize-text.ts';
 import { formatBytes } from '../../../core/units/format-quantity.ts';
 import type { RowTakers, TableName } from '../../../simulation/records/tables.ts';
-import { makeFolder, temporaryName } from '../../files/write-file.ts';
+import { makeFolder } from '../../files/write-file.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { CsvBytes, type CsvCell } from './csv-bytes.ts';
 
 export interface RecordsTask {
-  readonly folder: string;
-  /** The name of the run's file in the folder of each table. */
-  readonly file: string;
+  /** The temporary file of each table, which the output folder has reserved. */
+  readonly files: readonly { readonly table: TableName; readonly path: string }[];
   readonly variant: string;
   readonly seed: number;
-  readonly tables: readonly TableName[];
   /** The bytes that all runs of the command may write, and what is left of them. The threads share the `room`. */
   readonly limit: number;
   readonly room: BigInt64Array;
@@ -63,8 +61,8 @@ export class RecordWriter {
     this.task = task;
     this.prefix = Buffer.from(`${csvField(task.variant)},${task.seed},`);
     this.takers = Object.fromEntries(
-      task.tables.map((table) => {
-        const file = new TableFile(join(task.folder, table, task.file));
+      task.files.map(({ table, path }) => {
+        const file = new TableFile(path);
         this.files.set(table, file);
         return [table, (row: Record<string, CsvCell>) => this.add(file, row)];
       }),
@@ -107,7 +105,7 @@ export class RecordWriter {
     }
     try {
       makeFolder(dirname(path));
-      file.handle ??= openSync(temporaryName(path), 'w');
+      file.handle ??= openSync(path, 'w');
       while (rest.length > 0) rest = rest.subarray(writeSync(file.handle, rest));
     } catch (error) {
       const { code = '', message } = error as NodeJS.ErrnoException;

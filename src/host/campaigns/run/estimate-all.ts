@@ -3,7 +3,6 @@
  * what it simulates, so the journal serves any later command that needs it, and variants share the samples in which they do not differ.
  */
 
-import { join } from 'node:path';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import {
   type EstimateGoal,
@@ -18,6 +17,7 @@ import type {
   PictureOutcome,
   PictureTask,
 } from '../../../simulation/shortcuts/incidents/summarize/picture-estimate.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { digestOf, openFinishedRuns, type Simulator, simulatorKey } from '../journal/finished-runs.ts';
 import { openWorkerPool } from '../threads/worker-pool.ts';
 import { simulateModule } from './simulate-all.ts';
@@ -29,7 +29,7 @@ export interface EstimateOptions extends Simulator {
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** The folder of samples.jsonl, and whether to take up what it has. Absent: no journal. */
-  readonly journal?: { readonly folder: string; readonly resume: boolean };
+  readonly journal?: { readonly folder: OutputFolder; readonly resume: boolean };
   /** Called when a round begins and after each sample, with the samples of all rounds so far. */
   readonly onProgress?: (finished: number, planned: number) => void;
   /** Called once the estimates are complete, to simulate their pictures on the threads that are warm by then. */
@@ -73,7 +73,8 @@ export async function followOnWorkers<Value>(
   const journal =
     options.journal &&
     openFinishedRuns<TimedSample & { readonly sample: string }>({
-      file: join(options.journal.folder, 'samples.jsonl'),
+      folder: options.journal.folder,
+      name: 'samples.jsonl',
       resume: options.journal.resume,
       keys: [key],
       about: { fivenines: 'samples', version, engine },

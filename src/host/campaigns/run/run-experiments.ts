@@ -1,7 +1,7 @@
 /** Makes the experiments of a search for causes, or those on defaults, on worker threads. It starts none if the search needs no experiment. */
 
-import { join } from 'node:path';
 import type { ExperimentSearch, ExperimentTask } from '../../../simulation/causes/run-experiment.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { openFinishedRuns, type Simulator, scenarioKeys, simulatorKey } from '../journal/finished-runs.ts';
 import { openWorkerPool } from '../threads/worker-pool.ts';
 import { simulateModule } from './simulate-all.ts';
@@ -12,7 +12,7 @@ export interface ExperimentOptions extends Simulator {
   /** Aborting it discards the experiments in progress. The search then has those that had finished. */
   readonly signal: AbortSignal;
   /** The folder of causes.jsonl, and whether to take up what it has. Absent: no journal is kept. */
-  readonly journal?: { readonly folder: string; readonly resume: boolean };
+  readonly journal?: { readonly folder: OutputFolder; readonly resume: boolean };
   /** Before each round, with the number of its experiments. */
   readonly onRound?: (count: number) => void;
   /** After each experiment, with those of all rounds so far. */
@@ -31,7 +31,8 @@ export async function runExperiments<Task extends ExperimentTask>(
   const journal =
     options.journal &&
     openFinishedRuns<TimedExperiment & { readonly run: string }>({
-      file: join(options.journal.folder, 'causes.jsonl'),
+      folder: options.journal.folder,
+      name: 'causes.jsonl',
       resume: options.journal.resume,
       keys: [key],
       about: { fivenines: 'causes', version, engine },

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explain } from '../../files/input.ts';
-import { writeFileWhole } from '../../files/write-file.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { type Build, describeBuild, isSameBuild } from '../../process/build.ts';
 import { commandText, wordsWithout } from '../../process/command-text.ts';
 import { printShard, type Shard } from './shard.ts';
@@ -26,10 +26,10 @@ export interface ShardManifest {
   readonly keys: readonly string[];
 }
 
-const FILE = 'shard.json';
+export const SHARD_FILE = 'shard.json';
 
-export const writeShardManifest = (folder: string, note: ShardManifest): void =>
-  writeFileWhole(join(folder, FILE), `${JSON.stringify(note, null, 2)}\n`);
+export const writeShardManifest = (folder: OutputFolder, note: ShardManifest): void =>
+  folder.write(SHARD_FILE, `${JSON.stringify(note, null, 2)}\n`);
 
 /** Options that may differ from shard to shard, and whether a value follows them. */
 const PER_SHARD: Readonly<Record<string, boolean>> = { shard: true, out: true, jobs: true, resume: false };
@@ -41,7 +41,7 @@ export type ReadShardManifest =
   { readonly ok: true; readonly note: ShardManifest } | { readonly ok: false; message: string };
 
 export function readShardManifest(folder: string): ReadShardManifest {
-  const file = join(folder, FILE);
+  const file = join(folder, SHARD_FILE);
   try {
     const note = JSON.parse(readFileSync(file, 'utf8')) as ShardManifest;
     if ([1, 2].includes(note.schema) && Array.isArray(note.keys) && note.shard?.index >= 1) return { ok: true, note };
@@ -51,7 +51,10 @@ export function readShardManifest(folder: string): ReadShardManifest {
     };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return { ok: false, message: `${folder} is not a shard folder: it has no ${FILE}, which \`--shard\` writes` };
+      return {
+        ok: false,
+        message: `${folder} is not a shard folder: it has no ${SHARD_FILE}, which \`--shard\` writes`,
+      };
     }
     return { ok: false, message: `${file}: ${explain(error)}` };
   }

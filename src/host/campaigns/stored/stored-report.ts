@@ -7,7 +7,7 @@ import type { Result, RunResult } from '../../../engine/measure/result.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 import { decodeText, explain } from '../../files/input.ts';
 import { parseJson } from '../../files/json.ts';
-import { previousName } from '../../files/previous-results.ts';
+import { previousName } from '../../files/output/previous-results.ts';
 import { isSameBuild } from '../../process/build.ts';
 import { readRecords } from '../journal/journal.ts';
 import { comparisonDamage, resultDamage } from './stored-shape.ts';

@@ -1,7 +1,7 @@
 /** The command line of `fivenines compare`. */
 
 import { USUAL_BUDGET } from '../../../simulation/compare/remedies/search.ts';
-import { CHART_FORMATS } from '../../files/write-report.ts';
+import { CHART_FORMATS } from '../../files/write-charts.ts';
 import { METHOD_OPTION } from '../parts/method-option.ts';
 import type { ArgumentsOf } from '../parts/options.ts';
 import { flag, PAGE_OPTION, PLUGIN_OPTION, SKIP_OPTIONS } from '../parts/options.ts';

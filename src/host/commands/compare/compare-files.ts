@@ -11,13 +11,12 @@ import { announceMethod } from '../parts/method-option.ts';
 import { labelFiles } from '../parts/output-folders.ts';
 import { trackProgress } from '../parts/progress.ts';
 import { openQueue } from '../parts/queueing.ts';
-import { warnOfOldRecords, withoutSkippingForRecords } from '../parts/record-options.ts';
-import { holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
-import { shardFolder } from '../parts/sharding.ts';
+import { withoutSkippingForRecords } from '../parts/record-options.ts';
+import { foldersOf, holdResultFolders, resultFiles } from '../parts/result-folders.ts';
 import { warnOfUnusedInput } from '../parts/unused-input.ts';
 import type { CompareArguments } from './compare-arguments.ts';
 import type { CompareCaller } from './compare-output.ts';
-import { conclude, writeFiles } from './conclude-comparison.ts';
+import { conclude, namesOfComparison, writeFiles } from './conclude-comparison.ts';
 import { estimateVariants } from './estimate-variants.ts';
 import { findRemedies } from './find-remedies.ts';
 import { loadCode, planComparison, subjectsOfPlan } from './plan-comparison.ts';
@@ -34,20 +33,20 @@ export async function compareFiles(given: CompareArguments, caller: CompareCalle
   const plan = await planComparison(args, await loadCode(args), caller.text);
   const signal = caller.signal();
   const [label] = labelFiles([args.file]);
-  const folder = plan.out ?? shardFolder(usualFolder('compare', label), plan.shard);
-  const release = await holdResultFolders('compare', args.report ? [folder] : [], signal);
+  const [folder] = foldersOf('compare', [args.file], plan);
+  const outputs = args.report ? [{ folder, names: namesOfComparison({ args, plan }) }] : [];
+  const release = await holdResultFolders('compare', outputs, signal);
   const early = new EarlyReports(label, folder, resultFiles('compare'));
   const call = { args, caller, plan, label, folder, signal, early, progress: trackProgress(label, 0, caller.progress) };
   let connection: QueueConnection | undefined;
   try {
-    warnOfOldRecords(folder, args);
     if (plan.tipping !== undefined) return await runTipping(call, plan.tipping);
     if (plan.remedies !== undefined) return await reportRemedies(call, await findRemedies(call, plan.remedies));
     if (plan.queue !== undefined) connection = await openQueue(plan.queue);
     return await (plan.shard === undefined ? compareHere(call, connection) : runShard(call, plan.shard));
   } catch (error) {
     await early.withdraw();
-    throw explainFailure(error, args.report ? folder : undefined);
+    throw explainFailure(error, args.report ? folder.path : undefined);
   } finally {
     await early.end();
     release();

@@ -1,13 +1,31 @@
 /** The end of a comparison: its files, and its exit code. */
 
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
+import { plannedTippingMap } from '../../campaigns/compare/map-tipping.ts';
 import type { RanComparison } from '../../campaigns/compare/run-comparison.ts';
-import { writeComparison } from '../../campaigns/compare/write-comparison.ts';
+import { plannedComparison, writeComparison, writtenFormats } from '../../campaigns/compare/write-comparison.ts';
+import type { PlannedName } from '../../files/output/output-folder.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { commandLine } from '../parts/command-line.ts';
 import { EXIT, type ExitCode } from '../parts/exit.ts';
 import { resumeHint } from '../parts/journal-notices.ts';
+import { campaignNames } from '../parts/planned-names.ts';
 import type { CompareCall } from './run-variants.ts';
+
+/** What a comparison may write. */
+export function namesOfComparison({ args, plan }: Pick<CompareCall, 'args' | 'plan'>): PlannedName[] {
+  const { remedies, context, plots } = plan;
+  const files = { page: args.page, formats: plan.chartFormats, plots };
+  if (plan.tipping !== undefined) return plannedTippingMap(files);
+  const content = { metrics: plan.measured, hasChanges: remedies !== undefined || context.changes !== undefined };
+  return campaignNames(plan, 'runs.jsonl', [
+    'comparison.json',
+    'causes.jsonl',
+    ...(remedies === undefined ? [] : ['remedies.jsonl']),
+    ...(context.method?.name === 'incidents' ? ['samples.jsonl'] : []),
+    ...plannedComparison({ ...files, formats: writtenFormats(files) }, content),
+  ]);
+}
 
 /** Returns the path of what to look at, or undefined with --no-report. */
 export async function writeFiles(

@@ -22,7 +22,7 @@ import type { RecordsRequest } from '../../campaigns/records/record-folder.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import { STANDARD_INPUT } from '../../files/input.ts';
 import { readSource } from '../../files/load-scenario.ts';
-import { CHART_FORMATS, type ChartFormat } from '../../files/write-report.ts';
+import { CHART_FORMATS, type ChartFormat } from '../../files/write-charts.ts';
 import { usedPlugins } from '../../plugins/plugin-files.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { currentBuild } from '../parts/command-line.ts';
@@ -66,6 +66,8 @@ export interface ComparisonPlan extends Pick<VariantDesign, 'overrides' | 'handI
   /** Empty: the default formats. */
   readonly chartFormats: readonly ChartFormat[];
   readonly plots: readonly MetricPlot[];
+  /** The names of all metrics that the variants measure. */
+  readonly measured: readonly string[];
   readonly records: RecordsRequest | undefined;
   readonly shard: Shard | undefined;
   readonly queue: ReturnType<typeof readQueue>;
@@ -239,6 +241,7 @@ export async function planComparison(
   };
   return {
     ...flags,
+    measured: [...variants.metrics, ...asked.metrics],
     scenarios,
     load(values) {
       const settings = overrides[0].map(([path, , origin], axis): Override => [path, values[axis], origin]);

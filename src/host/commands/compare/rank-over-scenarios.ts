@@ -1,23 +1,21 @@
 /** `compare A B --algorithms FOLDER`: a comparison for each scenario, and one ranking of the submissions over all of them. */
 
-import { join } from 'node:path';
 import { metricInfo } from '../../../engine/measure/metric-info.ts';
 import { classRankingToCsv } from '../../../report/text/class-ranking.ts';
 import { type ClassScenario, rankClass } from '../../../simulation/compare/class-ranking.ts';
-import { dropReplacedResult, setResultAside } from '../../files/previous-results.ts';
-import { writeFileWhole } from '../../files/write-file.ts';
+import { OutputFolder } from '../../files/output/output-folder.ts';
+import { dropReplacedResult, setResultAside } from '../../files/output/previous-results.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { EarlyReports } from '../parts/early-reports.ts';
 import { EXIT, type ExitCode, explainFailure } from '../parts/exit.ts';
 import { announceMethod } from '../parts/method-option.ts';
-import { labelFiles } from '../parts/output-folders.ts';
+import { holdFolders, labelFiles } from '../parts/output-folders.ts';
 import { trackProgress } from '../parts/progress.ts';
-import { warnOfOldRecords } from '../parts/record-options.ts';
-import { completeResult, holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
+import { completeResult, foldersOf, holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
 import { warnOfUnusedInput } from '../parts/unused-input.ts';
 import type { CompareArguments } from './compare-arguments.ts';
 import type { CompareCaller } from './compare-output.ts';
-import { conclude, writeFiles } from './conclude-comparison.ts';
+import { conclude, namesOfComparison, writeFiles } from './conclude-comparison.ts';
 import type { HandInVariants } from './hand-ins.ts';
 import { type ComparisonPlan, loadCode, planComparison } from './plan-comparison.ts';
 import { type CompareCall, runVariants } from './run-variants.ts';
@@ -50,7 +48,6 @@ async function runScenario(call: CompareCall): Promise<ClassScenario & { readonl
   const { plan, label, early, folder } = call;
   try {
     if (plan.context.method !== undefined) announceMethod(label, plan.scenarios, plan.context.method);
-    warnOfOldRecords(folder, call.args);
     const ran = await runVariants(call, undefined);
     const { comparison } = ran;
     if (comparison !== undefined) await writeFiles(call, comparison);
@@ -59,7 +56,7 @@ async function runScenario(call: CompareCall): Promise<ClassScenario & { readonl
     return { label, comparison, axis, students, exitCode: conclude(call, ran, `${label}: `) };
   } catch (error) {
     await early.withdraw();
-    throw explainFailure(error, folder);
+    throw explainFailure(error, folder.path);
   } finally {
     await early.end();
   }
@@ -74,11 +71,14 @@ export async function rankOverScenarios(
   const labels = labelFiles(files);
   const plans = await planAll(args, files);
   const signal = caller.signal();
-  const out = plans[0].out ?? usualFolder('compare', '');
-  const folders = labels.map((label) => join(out, label));
-  const release = await holdResultFolders('compare', args.report ? folders : [], signal);
+  const out = new OutputFolder(plans[0].out ?? usualFolder('compare', ''));
+  const folders = foldersOf('compare', files, { out: out.path });
+  const outputs = plans.map((plan, i) => ({ folder: folders[i], names: namesOfComparison({ args, plan }) }));
+  const releaseRanking = await holdFolders(args.report ? [{ folder: out, names: [RANKING_FILE] }] : [], signal);
+  let release: (() => void) | undefined;
   try {
-    const file = args.report ? join(out, RANKING_FILE) : undefined;
+    release = await holdResultFolders('compare', args.report ? outputs : [], signal);
+    const file = args.report ? out.pathOf(RANKING_FILE) : undefined;
     // The ranking of an earlier command would not match the new comparisons.
     if (file !== undefined) setResultAside(out, [RANKING_FILE]);
     const done = [];
@@ -102,14 +102,15 @@ export async function rankOverScenarios(
       done.push(ran);
     }
     const ranking = rankClass(done);
-    if (file !== undefined) writeFileWhole(file, classRankingToCsv(ranking));
+    if (file !== undefined) out.write(RANKING_FILE, classRankingToCsv(ranking));
     if (file !== undefined && !signal.aborted) dropReplacedResult(out, [RANKING_FILE]);
     await caller.onAnswer({ kind: 'class ranking', ranking }, file);
     const codes = done.map(({ exitCode }) => exitCode);
     return EXIT_ORDER.find((code) => codes.includes(code)) ?? EXIT.ok;
   } catch (error) {
-    throw explainFailure(error, out);
+    throw explainFailure(error, out.path);
   } finally {
-    release();
+    release?.();
+    releaseRanking();
   }
 }

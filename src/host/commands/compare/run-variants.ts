@@ -14,7 +14,8 @@ import { collectVariants } from '../../campaigns/queue/collect-results.ts';
 import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { RecordFolder, RunOfVariant } from '../../campaigns/records/record-folder.ts';
 import { isOwn, pieceOf, type Shard } from '../../campaigns/shards/shard.ts';
-import { commandText } from '../../process/command-text.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
+import { portableCommand } from '../../process/command-text.ts';
 import { currentBuild } from '../parts/command-line.ts';
 import type { EarlyReports } from '../parts/early-reports.ts';
 import type { ExitCode } from '../parts/exit.ts';
@@ -36,7 +37,7 @@ export interface CompareCall {
   readonly caller: CompareCaller;
   readonly plan: ComparisonPlan;
   readonly label: string;
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly signal: AbortSignal;
   readonly progress: ProgressBar;
   readonly early: EarlyReports;
@@ -76,7 +77,7 @@ function withJournal<Ran extends { readonly runs?: readonly RunOfVariant[] }>(
   const { scenarios, plugins, shard } = plan;
   const keys = scenarioKeys(scenarios, { ...currentBuild(), plugins, skip: args.skip });
   if (shard !== undefined) noteShard(folder, shard, { command: 'compare', keys, args });
-  if (args.merging !== undefined) checkMerging(args.merging, args.file, keys, folder);
+  if (args.merging !== undefined) checkMerging(args.merging, args.file, keys, folder.path);
   return withRecords(
     { label, folder, args, request: plan.records, names: variantNames(plan.context), keys },
     async (records) => work(openJournal(call, keys, records)),
@@ -92,13 +93,14 @@ function openJournal(
 ): OpenJournal {
   const { scenarios, shard } = plan;
   const { resume, merging } = args;
-  const file = join(folder, 'runs.jsonl');
+  const name = 'runs.jsonl';
   const build = currentBuild();
   const journal = openFinishedRuns<JournaledRun>({
-    file: args.report ? file : undefined,
+    folder: args.report ? folder : undefined,
+    name,
     keys,
     resume,
-    shards: merging?.shards.map((each) => join(each.folder, 'runs.jsonl')),
+    shards: merging?.shards.map((each) => join(each.folder, name)),
     about: { fivenines: 'compare', ...build },
     nameOf: ({ seed }) => seed,
   });
@@ -115,7 +117,7 @@ function openJournal(
   if (merging !== undefined) checkFinished(merging, missing, 'runs');
   else {
     const there = wanted.length - missing.length;
-    reportJournaledRuns({ ...journal, file, there, wanted: wanted.length }, build, resume);
+    reportJournaledRuns({ ...journal, file: folder.pathOf(name), there, wanted: wanted.length }, build, resume);
   }
   return { journal, records, keys, seeds, wanted: wanted.length };
 }
@@ -139,7 +141,7 @@ export async function runShard(call: CompareCall, shard: Shard): Promise<ExitCod
     }).finally(progress.end);
   };
   const { runs, needed, interrupted } = await withJournal(call, work, (ran) => ran.interrupted);
-  return endShard(folder, shard, { runs: runs.length, of: needed, interrupted }, call.caller.onShard);
+  return endShard(folder.path, shard, { runs: runs.length, of: needed, interrupted }, call.caller.onShard);
 }
 
 /** Updates the progress, and tells the user if the runs will take long. */
@@ -230,5 +232,5 @@ function commandOfRun({ args, plan }: CompareCall, variant: number, seed: number
   const values = plan.overrides[variant].map(([path, value]) => `${path}=${value}`);
   const settings = [...args.set, ...values].flatMap((value) => ['--set', value]);
   const plugins = args.plugin.flatMap((each) => ['--plugin', each]);
-  return commandText(['run', args.file, ...settings, ...plugins, '--seed', String(seed), '--runs', '1']);
+  return portableCommand(['run', args.file, ...settings, ...plugins, '--seed', String(seed), '--runs', '1']);
 }

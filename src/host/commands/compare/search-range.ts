@@ -1,6 +1,5 @@
 /** Makes the runs or the estimates of a search for the boundary of a goal. */
 
-import { join } from 'node:path';
 import { availabilitiesOf } from '../../../simulation/compare/availability-intervals.ts';
 import type { Comparison } from '../../../simulation/compare/comparison.ts';
 import { estimatedAvailabilities, estimatedRuns } from '../../../simulation/compare/estimated-runs.ts';
@@ -75,15 +74,16 @@ function withDefaultsAtBoundary(call: CompareCall, comparison: Comparison, searc
 }
 
 function openJournal({ args: { report, resume }, folder }: CompareCall): FinishedRuns<JournaledRun> {
-  const file = join(folder, 'runs.jsonl');
+  const name = 'runs.jsonl';
   const journal = openFinishedRuns<JournaledRun>({
-    file: report ? file : undefined,
+    folder: report ? folder : undefined,
+    name,
     keys: undefined,
     resume,
     about: { fivenines: 'compare', ...currentBuild() },
     nameOf: ({ seed }) => seed,
   });
-  reportJournaledRuns({ ...journal, file, there: 0, wanted: 0 }, currentBuild(), resume);
+  reportJournaledRuns({ ...journal, file: folder.pathOf(name), there: 0, wanted: 0 }, currentBuild(), resume);
   return journal;
 }
 

@@ -1,7 +1,6 @@
 /** Reports the best answer so far while a slow command goes on. It writes the report, renews it, and prints the answers that are news. */
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { type AnswerSize, isImpliedBy, isNews } from '../../../report/early-answers.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { sayAside } from '../../process/line-aside.ts';
 import { cpuSecondsOfProcess } from './long-run-notice.ts';
 
@@ -19,6 +18,7 @@ const WORK_PER_REPORT = 20;
 
 export class EarlyReports {
   private readonly label: string;
+  private readonly folder: OutputFolder;
   private readonly files: readonly string[];
   private readonly begin = cpuSecondsOfProcess();
   private readonly timer = setInterval(() => this.look(), LOOK_MS).unref();
@@ -31,9 +31,10 @@ export class EarlyReports {
   private readonly due = { answer: this.begin + SLOW, report: 0 };
 
   /** `files`: those of a report in `folder`. Call `end` before the final report is written. */
-  constructor(label: string, folder: string, files: readonly string[]) {
+  constructor(label: string, folder: OutputFolder, files: readonly string[]) {
     this.label = label;
-    this.files = files.map((name) => join(folder, name));
+    this.folder = folder;
+    this.files = files;
   }
 
   /** Calls `act` once, unless the command ends before it is slow. */
@@ -53,7 +54,7 @@ export class EarlyReports {
     this.offered = this.unwritten = undefined;
     await this.writing;
     if (this.printed === undefined) return;
-    if (this.printed.write) for (const file of this.files) rmSync(file, { force: true });
+    if (this.printed.write) for (const file of this.files) this.folder.remove(file);
     this.printed = undefined;
     sayAside(`${this.label}: the early answer is withdrawn`);
   }

@@ -11,7 +11,7 @@ const WORTH_SECONDS = 10;
 /** A user who edits and reruns a scenario does not want a notice about every earlier attempt. */
 const OTHERS_WORTH_SECONDS = 60;
 
-export interface Finished extends Pick<FinishedRuns<never>, 'own' | 'others' | 'foreign' | 'movedTo' | 'bytes'> {
+export interface Finished extends Pick<FinishedRuns<never>, 'own' | 'others' | 'foreign' | 'bytes'> {
   readonly file: string;
   /** Runs of this call that the journal has, and all of them. */
   readonly there: number;
@@ -19,10 +19,9 @@ export interface Finished extends Pick<FinishedRuns<never>, 'own' | 'others' | '
 }
 
 export function reportJournaledRuns(finished: Finished, build: Build, resume: boolean): void {
-  const { file, own, others, foreign, movedTo, bytes, there, wanted } = finished;
+  const { file, own, others, foreign, bytes, there, wanted } = finished;
   const say = (text: string) => process.stderr.write(`${text}\n`);
   if (others.runs > 0 || foreign.length > 0) tellSize(file, bytes, say);
-  if (movedTo !== undefined) say(`${file} is not a run journal: renamed it to ${movedTo}`);
   tellForeign(file, foreign, build, resume, (runs) => `${formatCount(runs)} finished run${runs === 1 ? '' : 's'}`);
   if (resume && own.runs === 0 && others.runs > 0) {
     say(
@@ -45,10 +44,9 @@ const told = ({ seconds }: Amount): string => formatDuration(Math.round(seconds 
 /** Reports on standard error the entries in a hunt's journal that are not resumed. */
 export function reportJournaledHunt(file: string, journal: HuntJournal, build: Build, resume: boolean): void {
   const say = (text: string) => process.stderr.write(`${text}\n`);
-  const { there, foreign, hasOtherHunts, movedTo, bytes } = journal;
+  const { there, foreign, hasOtherHunts, bytes } = journal;
   const { runs, seconds, findings } = there;
   tellSize(file, bytes, say);
-  if (movedTo !== undefined) say(`${file} is not a hunt journal: renamed it to ${movedTo}`);
   tellForeign(file, foreign, build, resume, () => 'hunts');
   if (resume && hasOtherHunts && runs === 0 && findings.length === 0 && journal.chunks().length === 0) {
     say(`--resume: ${file} contains only other hunts: they are kept, and this hunt starts from its first run`);

@@ -1,8 +1,10 @@
 /** Names and locks the folders that a command writes to. */
 import { basename, dirname, extname, resolve, sep } from 'node:path';
-import { lockFolder } from '../../files/folder-lock.ts';
+import { type HeldLock, lockFolder } from '../../files/folder-lock.ts';
 import { STANDARD_INPUT } from '../../files/input.ts';
 import { isLocal, type LockHolder } from '../../files/lock-holder.ts';
+import { OutputFolder, type PlannedName } from '../../files/output/output-folder.ts';
+import { sayAside } from '../../process/line-aside.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { commandLine } from './command-line.ts';
 import { EXIT, explainFailure } from './exit.ts';
@@ -30,26 +32,80 @@ const partsOf = (path: string): string[] => [
   basename(path, extname(path)),
 ];
 
+/** A folder that is named after the input file whose output it gets. */
+class NamedFolder extends OutputFolder {
+  /** The folder that it stands in for, which has the output of another file of that name. */
+  taken: string | undefined;
+}
+
 /**
- * Locks the folders that a command writes to, and returns the function that releases them all. Rejects with a UsageError that
- * names the holder of one of them. Ends the process if `signal` aborts a wait for a lock, or if a lock is lost later.
+ * The folder for the output of `file`: `pathOf(label)`, unless that has the output of another file. The label then starts with the name of the
+ * file's own folder, as in `b-x` for b/x.yaml, and gets a number if that is taken too.
  */
-export async function holdFolders(folders: readonly string[], signal?: AbortSignal): Promise<() => void> {
-  const releases: (() => void)[] = [];
-  const releaseAll = (): void => {
-    for (const release of releases) release();
-  };
-  try {
-    for (const folder of folders) releases.push(await holdFolder(folder, signal));
-    return releaseAll;
-  } catch (error) {
-    releaseAll();
-    if (signal?.aborted) process.exit(EXIT.interrupted);
-    throw explainFailure(error, folders[0]);
+export function folderForFile(
+  file: string,
+  pathOf: (label: string) => string,
+  label = labelFiles([file])[0],
+): OutputFolder {
+  const longer = `${file === STANDARD_INPUT ? 'input' : basename(dirname(resolve(file)))}-${label}`;
+  for (let number = 0; ; number++) {
+    const folder = new NamedFolder(pathOf([label, longer][number] ?? `${longer}-${number}`), file);
+    if (isOfAnother(folder, file)) continue;
+    if (number > 0) folder.taken = pathOf(label);
+    return folder;
   }
 }
 
-async function holdFolder(folder: string, signal: AbortSignal | undefined): Promise<() => void> {
+function isOfAnother(folder: OutputFolder, file: string): boolean {
+  try {
+    return folder.isOf(file) === false;
+  } catch {
+    // `holdFolders` meets the same error, and explains it.
+    return false;
+  }
+}
+
+export interface PlannedOutput {
+  readonly folder: OutputFolder;
+  /** What the command may write. A file that takes the next free name instead, as a finding does, need not be among them. */
+  readonly names: readonly PlannedName[];
+}
+
+/**
+ * Locks the folders that a command writes to, and returns the function that releases them all. Rejects with a UsageError that names
+ * the holder of one of them, or the user's files that are in the way. Ends the process if `signal` aborts a wait for a lock, or if a lock is lost later.
+ */
+export async function holdFolders(outputs: readonly PlannedOutput[], signal?: AbortSignal): Promise<() => void> {
+  const locks: HeldLock[] = [];
+  const unlock = (): void => {
+    for (const lock of locks) lock.release();
+  };
+  try {
+    for (const { folder, names } of outputs) {
+      const lock = await lockOrRefuse(folder.path, signal);
+      locks.push(lock);
+      folder.hold(lock.check);
+      folder.requireWritable(names);
+    }
+    for (const { folder } of outputs) {
+      folder.begin();
+      if (folder instanceof NamedFolder && folder.taken !== undefined)
+        sayAside(
+          `${folder.taken} has the output of another file of that name, so this command writes to ${folder.path}`,
+        );
+    }
+  } catch (error) {
+    unlock();
+    if (signal?.aborted) process.exit(EXIT.interrupted);
+    throw explainFailure(error, outputs[0].folder.path);
+  }
+  return () => {
+    for (const { folder } of outputs) folder.end();
+    unlock();
+  };
+}
+
+async function lockOrRefuse(folder: string, signal: AbortSignal | undefined): Promise<HeldLock> {
   const lock = await lockFolder(folder, {
     command: commandLine(),
     signal,
@@ -64,7 +120,7 @@ async function holdFolder(folder: string, signal: AbortSignal | undefined): Prom
       process.exit(EXIT.usage);
     },
   });
-  if (lock.ok) return lock.release;
+  if (lock.ok) return lock;
   const { holder, file } = lock;
   const mayBeDead = !isLocal(holder) && holder.lease === undefined;
   throw new UsageError(

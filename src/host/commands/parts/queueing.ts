@@ -1,6 +1,6 @@
 /** `--queue redis://…`, the same for every command that takes it: others do the work, and this process coordinates. */
 import { hostname } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { CANARY } from '../../../search/hunt/canary.ts';
 import { type CampaignWork, campaignId, describePlugins, nameOfPiece } from '../../campaigns/queue/campaign.ts';
 import { type CampaignPage, openCampaignPage } from '../../campaigns/queue/campaign-page.ts';
@@ -8,6 +8,7 @@ import type { CollectedChunks } from '../../campaigns/queue/collect-results.ts';
 import { connectToQueue, type QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { BrokenRun, QueuedCampaign } from '../../campaigns/queue/coordinate.ts';
 import { parseAddress, type RedisAddress } from '../../campaigns/queue/redis-address.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { commandLine, currentBuild } from './command-line.ts';
 import { EXIT, type ExitCode, explainFailure } from './exit.ts';
@@ -52,7 +53,7 @@ export interface CampaignCall {
   readonly connection: QueueConnection;
   /** What people call it. */
   readonly label: string;
-  readonly folder: string;
+  readonly folder: OutputFolder;
   /** Absolute paths. */
   readonly plugins: readonly string[];
   readonly resume: boolean;
@@ -93,7 +94,7 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
     process.stderr.write(`${label}: ${text}\n`);
   };
   // Only on a terminal: a later reader of the log finds the page in the folder.
-  if (process.stderr.isTTY) say(`${join(folder, 'campaign.html')} shows the progress`);
+  if (process.stderr.isTTY) say(`${folder.pathOf('campaign.html')} shows the progress`);
   const begin = performance.now();
   const repeats = { same: 0, differing: [] as string[] };
   return {
@@ -105,7 +106,7 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
     page,
     ...(twice ? { twice } : {}),
     note: { schema: 2, ...build, of: work.of, label, plugins: describePlugins(plugins) },
-    owner: `${hostname()}, ${resolve(folder)}`,
+    owner: `${hostname()}, ${resolve(folder.path)}`,
     onProgress: page.update,
     onBroken(broken) {
       const { property, detail, by } = broken;

@@ -7,13 +7,12 @@ import { predictSize } from '../../../simulation/records/predict-size.ts';
 import { TABLE_NAMES } from '../../../simulation/records/tables.ts';
 import {
   bytesOf,
-  hasRecords,
   type IndexedRun,
   RecordFolder,
   type RecordsRequest,
   type ReportedRuns,
-  recordsIn,
 } from '../../campaigns/records/record-folder.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { sayAside } from '../../process/line-aside.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { type ArgumentsOf, choices, last, quantityOption } from './options.ts';
@@ -94,7 +93,7 @@ export function checkSizeOfRecords(
 
 export interface RecordingCall {
   readonly label: string;
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly args: ShardArguments & { readonly resume: boolean };
   readonly request: RecordsRequest | undefined;
   /** By variant. */
@@ -132,10 +131,4 @@ function describeRuns(runs: readonly IndexedRun[], { tables }: RecordsRequest): 
   if (counts.length === 0) return 'no rows';
   const bytes = formatBytes(runs.reduce((sum, run) => sum + bytesOf(run), 0));
   return `the rows of ${runs.length === 1 ? 'one run' : `${formatCount(runs.length)} runs`}, in ${bytes}: ${counts.join(', ')}`;
-}
-
-/** For a command that is about to replace the result beside them. */
-export function warnOfOldRecords(folder: string, args: RecordArguments & { readonly report: boolean }): void {
-  if (args.report && !wantsRecords(args) && hasRecords(folder))
-    sayAside(`${recordsIn(folder)} has the rows of an earlier command: add --records to replace them`);
 }

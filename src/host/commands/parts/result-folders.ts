@@ -1,12 +1,24 @@
 /** Where the commands with a verdict write their results, and what becomes of an earlier result there. */
 import { join } from 'node:path';
+import { CAMPAIGN_FILES } from '../../campaigns/queue/campaign-page.ts';
+import { RECORDS_INDEX } from '../../campaigns/records/record-folder.ts';
+import type { Shard } from '../../campaigns/shards/shard.ts';
+import { STORED_NAMES } from '../../campaigns/stored/stored-report.ts';
 import { lockFolder } from '../../files/folder-lock.ts';
-import { dropReplacedResult, hasResult, type ResultFiles, setResultAside } from '../../files/previous-results.ts';
+import { OutputFolder } from '../../files/output/output-folder.ts';
+import {
+  dropReplacedResult,
+  partialName,
+  previousName,
+  type ResultFiles,
+  setResultAside,
+} from '../../files/output/previous-results.ts';
 import { sayAside } from '../../process/line-aside.ts';
 import { commandLine } from './command-line.ts';
 import { EXIT, explainFailure } from './exit.ts';
 import { last } from './options.ts';
-import { holdFolders, labelFiles } from './output-folders.ts';
+import { folderForFile, holdFolders, labelFiles, type PlannedOutput } from './output-folders.ts';
+import { shardFolder } from './sharding.ts';
 
 interface CommandOutput {
   /** Its folder without `--out`. */
@@ -38,9 +50,26 @@ type JudgingCommand = keyof typeof OUTPUTS;
 
 export const usualFolder = (command: JudgingCommand, label: string): string => OUTPUTS[command].usualFolder(label);
 
+export interface FolderOptions {
+  readonly out: string | undefined;
+  readonly shard?: Shard;
+}
+
+/** The folder of each input file. Several files get a folder each within `out`. */
+export function foldersOf(
+  command: JudgingCommand,
+  files: readonly string[],
+  { out, shard }: FolderOptions,
+): OutputFolder[] {
+  if (out !== undefined && files.length <= 1) return [new OutputFolder(out, files[0])];
+  const pathOf = (label: string): string =>
+    out === undefined ? shardFolder(usualFolder(command, label), shard) : join(out, label);
+  return labelFiles(files).map((label, i) => folderForFile(files[i], pathOf, label));
+}
+
 export const resultFiles = (command: Exclude<JudgingCommand, 'grade'>): ResultFiles => OUTPUTS[command].results[0];
 
-/** Whether the current command has come as far as `holdResultFolders`. */
+/** Whether the current command holds its folders. */
 let hasBegun = false;
 
 /** A process may carry out several command lines. */
@@ -54,11 +83,12 @@ export function beginCommandLine(): void {
  */
 export async function holdResultFolders(
   command: JudgingCommand,
-  folders: readonly string[],
+  outputs: readonly PlannedOutput[],
   signal: AbortSignal,
 ): Promise<() => void> {
+  const release = await holdFolders(outputs, signal);
   hasBegun = true;
-  const release = await holdFolders(folders, signal);
+  const folders = outputs.map(({ folder }) => folder);
   const all = folders.flatMap((folder) => OUTPUTS[command].results.map((files) => ({ folder, files })));
   try {
     const earlier = all.map((each) => ({ ...each, renamed: setResultAside(each.folder, each.files) }));
@@ -66,26 +96,57 @@ export async function holdResultFolders(
       try {
         // A partial result does not replace a complete one.
         if (!signal.aborted) for (const folder of folders) completeResult(command, folder);
-        for (const { folder, files, renamed } of earlier)
-          if (!hasResult(folder, files)) sayRenamed(folder, files, renamed);
+        for (const { folder, files, renamed } of earlier) if (!folder.has(files[0])) sayRenamed(folder, files, renamed);
       } finally {
         release();
       }
     };
   } catch (error) {
     release();
-    throw explainFailure(error, folders[0]);
+    throw explainFailure(error, folders[0].path);
   }
 }
 
 /** A command with several folders calls this after each, so that a later interrupt does not make that result count as partial. */
-export function completeResult(command: JudgingCommand, folder: string): void {
-  for (const files of OUTPUTS[command].results) dropReplacedResult(folder, files);
+export function completeResult(command: JudgingCommand, folder: OutputFolder): void {
+  for (const files of OUTPUTS[command].results) {
+    if (!folder.has(files[0])) continue;
+    dropReplacedResult(folder, files);
+    for (const name of CAMPAIGN_FILES) if (!folder.hasWritten(name)) folder.remove(name);
+    if (STORED_NAMES.some((name) => name === files[0])) dropDerivedFiles(folder, files[0]);
+  }
 }
 
-function sayRenamed(folder: string, [result]: ResultFiles, renamed: string | undefined): void {
+/** Removes the records of the result that has been replaced, and what `fivenines report` has drawn of it. */
+function dropDerivedFiles(folder: OutputFolder, result: string): void {
+  const say = (path: string): void => sayAside(`${path} no longer has the files of the replaced result`);
+  // The records may belong to the result of the other command.
+  const isShared = STORED_NAMES.every((name) => folder.has(name));
+  if (!isShared && folder.has(RECORDS_INDEX) && !folder.hasWritten(RECORDS_INDEX)) {
+    folder.removeEarlier(/^records\//);
+    say(folder.pathOf('records'));
+  }
+  const drawn = new OutputFolder(folder.pathOf('report'));
+  if (!isDrawnFrom(drawn, folder, result)) return;
+  drawn.clear();
+  say(drawn.path);
+}
+
+function isDrawnFrom(drawn: OutputFolder, folder: OutputFolder, result: string): boolean {
+  try {
+    const answers = [result, previousName(result), partialName(result)].map((name) => drawn.isOf(folder.pathOf(name)));
+    if (answers[0] !== undefined) return answers.includes(true);
+    // An earlier release stored no source. Only `report` writes charts without a result.
+    return drawn.has('charts/captions.txt') && !STORED_NAMES.some((name) => drawn.has(name));
+  } catch {
+    // It is a file, or a folder that the user has closed.
+    return false;
+  }
+}
+
+function sayRenamed(folder: OutputFolder, [result]: ResultFiles, renamed: string | undefined): void {
   if (renamed !== undefined)
-    sayAside(`${join(folder, result)} was the result of an earlier command: renamed it to ${renamed}`);
+    sayAside(`${folder.pathOf(result)} was the result of an earlier command: renamed it to ${renamed}`);
 }
 
 /** What a command line says about its output, however wrong the rest of it is. */
@@ -102,13 +163,12 @@ export interface OutputArguments {
 }
 
 /** The folders of the results that a command would have written. */
-function intendedFolders(command: JudgingCommand, args: OutputArguments): string[] {
+function intendedFolders(command: JudgingCommand, args: OutputArguments): OutputFolder[] {
   const { file, more = [], files = file === undefined ? [] : [file, ...more] } = args;
-  const out = last(args.out);
+  const out = last(args.out) || undefined;
   if (args.report === false || args.replay !== undefined || args.shard !== undefined) return [];
-  const labels = command === 'maelstrom' ? [last(args.workload) ?? ''] : labelFiles(files);
-  if (!out) return labels.map((label) => usualFolder(command, label));
-  return labels.length > 1 ? labels.map((label) => join(out, label)) : [out];
+  if (command !== 'maelstrom') return foldersOf(command, files, { out });
+  return [new OutputFolder(out ?? usualFolder(command, last(args.workload) ?? ''))];
 }
 
 /** Sets aside the earlier results of a command that has failed before it held its folders. */
@@ -120,14 +180,16 @@ export async function setAsideAfterRefusal(command: unknown, args: OutputArgumen
 
 async function setAsideIntended(command: JudgingCommand, args: OutputArguments): Promise<void> {
   for (const folder of intendedFolders(command, args)) {
-    const earlier = OUTPUTS[command].results.filter((files) => hasResult(folder, files));
-    if (earlier.length === 0) continue;
+    const { results } = OUTPUTS[command];
+    if (!results.some(([result]) => folder.has(result))) continue;
     const onLost = (): never => process.exit(EXIT.usage);
-    const lock = await lockFolder(folder, { command: commandLine(), signal: AbortSignal.abort(), onLost });
+    const lock = await lockFolder(folder.path, { command: commandLine(), signal: AbortSignal.abort(), onLost });
     // The result in a locked folder belongs to the process that holds it.
     if (!lock.ok) continue;
     try {
-      for (const files of earlier) sayRenamed(folder, files, setResultAside(folder, files));
+      folder.hold(lock.check);
+      for (const files of results) sayRenamed(folder, files, setResultAside(folder, files));
+      folder.end();
     } finally {
       lock.release();
     }

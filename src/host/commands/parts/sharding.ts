@@ -10,6 +10,7 @@ import {
   type ShardManifest,
   writeShardManifest,
 } from '../../campaigns/shards/shard-manifest.ts';
+import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { commandText, wordsWith } from '../../process/command-text.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import type { CommandCaller } from './caller.ts';
@@ -58,7 +59,7 @@ export const shardFolder = (whole: string, shard: Shard | undefined): string =>
 
 /** Call this before anything else is written, so that a killed shard is still recognised as one. */
 export function noteShard(
-  folder: string,
+  folder: OutputFolder,
   shard: Shard,
   { args, ...about }: Pick<ShardManifest, 'command' | 'keys'> & { readonly args: object },
 ): void {

@@ -1,6 +1,5 @@
 /** Loads the plug-ins and scenario files of `fivenines run`, and makes one job of each file. */
 
-import { join } from 'node:path';
 import type { ChosenMethod } from '../../../engine/measure/estimate-result.ts';
 import type { ScenarioSource } from '../../../scenario/files/scenario-source.ts';
 import { learningWarnings } from '../../../scenario/memory/learning-warnings.ts';
@@ -11,8 +10,11 @@ import type { RecordsRequest } from '../../campaigns/records/record-folder.ts';
 import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import { loadScenario } from '../../files/load-scenario.ts';
+import type { OutputFolder, PlannedName } from '../../files/output/output-folder.ts';
 import type { TraceRequest } from '../../files/trace-file.ts';
-import type { CHART_FORMATS } from '../../files/write-report.ts';
+import type { ChartFormat } from '../../files/write-charts.ts';
+import { PLANNED_INCIDENTS } from '../../files/write-incidents.ts';
+import { plannedDrawing } from '../../files/write-report.ts';
 import { usedPlugins } from '../../plugins/plugin-files.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import {
@@ -22,13 +24,13 @@ import {
   warnOfSkippedNeeds,
   withChosenFastForward,
 } from '../parts/method-option.ts';
-import { type choices, loadNamedPlugins } from '../parts/options.ts';
+import { loadNamedPlugins } from '../parts/options.ts';
 import { labelFiles } from '../parts/output-folders.ts';
+import { campaignNames } from '../parts/planned-names.ts';
 import type { ProgressBar } from '../parts/progress.ts';
 import { checkSizeOfRecords } from '../parts/record-options.ts';
 import { invalidScenario, reportWarnings } from '../parts/report-problems.ts';
-import { usualFolder } from '../parts/result-folders.ts';
-import { shardFolder } from '../parts/sharding.ts';
+import { foldersOf } from '../parts/result-folders.ts';
 import { checkWindow } from '../parts/trace-options.ts';
 import { unusedPlugins, useOfRuns, warnOfUnusedInput } from '../parts/unused-input.ts';
 import type { RunArguments, RunRequest } from './run-arguments.ts';
@@ -38,7 +40,7 @@ export interface Job {
   readonly scenario: Scenario;
   readonly source: ScenarioSource;
   readonly label: string;
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly timelineSeed: number;
   readonly jobs: number;
   readonly plugins: readonly string[];
@@ -52,7 +54,7 @@ export interface Job {
   readonly records: RecordsRequest | undefined;
   readonly args: RunArguments;
   readonly caller: RunCaller;
-  readonly formats: ReturnType<typeof choices<(typeof CHART_FORMATS)[number]>>;
+  readonly formats: readonly ChartFormat[];
   readonly signal: AbortSignal;
   readonly progress: ProgressBar;
   readonly shard: Shard | undefined;
@@ -84,7 +86,8 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
   // A result has its warnings at the top.
   if (shard !== undefined) warnOfUnusedInput(warnings);
 
-  return loaded.flatMap(({ label, loaded: each }): PlannedJob[] => {
+  const folders = foldersOf('run', args.files, { out, shard });
+  return loaded.flatMap(({ label, loaded: each }, i): PlannedJob[] => {
     if (!each.ok) return [];
     const { source } = each;
     // A trace and records show every request.
@@ -100,8 +103,6 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
       const range = `${scenario.seed} to ${scenario.seed + scenario.runs - 1}`;
       throw new UsageError(`--timeline-seed ${timelineSeed} is outside the seed range, ${range}`);
     }
-    const usual = shardFolder(usualFolder('run', label), shard);
-    const folder = out === undefined ? usual : args.files.length > 1 ? join(out, label) : out;
     const values = options.overrides.map(([path, value]) => `${path}=${value}`);
     const method = readMethod(args, [scenario], {
       '--runs': runs !== undefined && !asksForIncidents(args),
@@ -122,7 +123,7 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
         scenario,
         source,
         label,
-        folder,
+        folder: folders[i],
         timelineSeed,
         causeBudget: request.causeBudget,
         jobs,
@@ -142,6 +143,17 @@ export async function planJobs(args: RunArguments, request: RunRequest, caller: 
       },
     ];
   });
+}
+
+/** What a job may write. */
+export function namesOfJob({ args, formats, method, shard, records }: PlannedJob): PlannedName[] {
+  return campaignNames({ shard, queue: args.queue, records }, 'runs.jsonl', [
+    'result.json',
+    'causes.jsonl',
+    ...(args.page ? ['play.html'] : []),
+    ...plannedDrawing({ formats, page: args.page }),
+    ...(method?.name === 'incidents' ? ['samples.jsonl', PLANNED_INCIDENTS] : []),
+  ]);
 }
 
 /** What experiments change. They are as costly as the job itself, which has been accepted. */

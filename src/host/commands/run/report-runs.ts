@@ -38,7 +38,7 @@ export async function reportRuns(job: Job, made: MadeRuns): Promise<JobOutcome> 
   }
   if (repeats !== undefined && repeats.differing.length > 0) return { exit: EXIT.internal };
   if (shard !== undefined)
-    return { exit: endShard(folder, shard, { runs: runs.length, of: wanted, interrupted }, job.caller.onShard) };
+    return { exit: endShard(folder.path, shard, { runs: runs.length, of: wanted, interrupted }, job.caller.onShard) };
   if (runs.length === 0) {
     process.stderr.write(`${job.label}: interrupted before the first of ${scenario.runs} runs was finished\n`);
     return { exit: EXIT.interrupted };

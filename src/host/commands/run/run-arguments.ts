@@ -3,7 +3,7 @@
 import { CYCLES_MAX } from '../../../scenario/format/rare-events-shape.ts';
 import { RUNS_MAX } from '../../../scenario/format/scenario-shape.ts';
 import { STANDARD_INPUT } from '../../files/input.ts';
-import { CHART_FORMATS } from '../../files/write-report.ts';
+import { CHART_FORMATS } from '../../files/write-charts.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { METHOD_OPTION } from '../parts/method-option.ts';
 import type { ArgumentsOf } from '../parts/options.ts';

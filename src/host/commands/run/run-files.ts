@@ -5,10 +5,10 @@ import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { CommandCaller } from '../parts/caller.ts';
 import { EXIT, type ExitCode } from '../parts/exit.ts';
 import { openQueue } from '../parts/queueing.ts';
-import { warnOfOldRecords, withoutSkippingForRecords } from '../parts/record-options.ts';
+import { withoutSkippingForRecords } from '../parts/record-options.ts';
 import { completeResult, holdResultFolders } from '../parts/result-folders.ts';
 import type { MadeRuns } from './make-runs.ts';
-import { type Job, planJobs } from './plan-jobs.ts';
+import { type Job, namesOfJob, planJobs } from './plan-jobs.ts';
 import { type RunArguments, readRunRequest } from './run-arguments.ts';
 import { runJob } from './run-job.ts';
 
@@ -35,13 +35,13 @@ export async function runFiles(given: RunArguments, caller: RunCaller): Promise<
   const signal = caller.signal();
   const results: Result[] = [];
   let exit: ExitCode = EXIT.ok;
-  const release = await holdResultFolders('run', args.report ? jobs.map(({ folder }) => folder) : [], signal);
+  const outputs = args.report ? jobs.map((job) => ({ folder: job.folder, names: namesOfJob(job) })) : [];
+  const release = await holdResultFolders('run', outputs, signal);
   let connection: QueueConnection | undefined;
   try {
     if (request.queue !== undefined) connection = await openQueue(request.queue);
     for (const [i, job] of jobs.entries()) {
       if (i > 0 && signal.aborted) break;
-      warnOfOldRecords(job.folder, args);
       const outcome = await runJob({ ...job, signal }, connection, request.seconds);
       if (outcome.result !== undefined) results.push(outcome.result);
       if (args.report && !signal.aborted) completeResult('run', job.folder);

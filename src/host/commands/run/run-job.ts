@@ -49,7 +49,7 @@ export async function runJob(
     return { result, exit: result === undefined ? EXIT.undecided : exitOf(result) };
   } catch (error) {
     await early.withdraw();
-    throw explainFailure(error, job.args.report ? job.folder : undefined);
+    throw explainFailure(error, job.args.report ? job.folder.path : undefined);
   } finally {
     clearTimeout(timer);
     await early.end();

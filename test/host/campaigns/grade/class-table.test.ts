@@ -72,7 +72,7 @@ function downloadOf({ layout, students, enclosing }: Course, download: number, f
 
 /** Each call starts from the stored updates, as a command does. */
 function grade(updates: TableUpdate[], paths: readonly string[]): { handIns: HandIn[]; table: ClassTable } {
-  const table = new ClassTable(updates);
+  const table = new ClassTable(updates, () => true);
   const handIns = findHandIns(paths, { isSolution: (text) => text.startsWith('solution'), classes: [...table.given] });
   updates.push(
     table.update(

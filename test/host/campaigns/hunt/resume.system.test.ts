@@ -8,6 +8,7 @@ import { type Hunted, huntAll } from '../../../../src/host/campaigns/hunt/hunt-a
 import { type HuntAnswer, type HuntTask, type RanTrial, work } from '../../../../src/host/campaigns/hunt/hunt-tasks.ts';
 import type { HuntThreads } from '../../../../src/host/campaigns/hunt/hunt-threads.ts';
 import { openHuntJournal } from '../../../../src/host/campaigns/journal/hunt-journal.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 import type { Trial } from '../../../../src/search/hunt/campaign.ts';
 import { RAFT } from '../../../search/hunt/raft-space.ts';
 
@@ -15,7 +16,7 @@ const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '', seed: 2
 const RUNS = 264;
 
 interface Call {
-  readonly file: string;
+  readonly folder: string;
   readonly runs: number;
   readonly signal?: AbortSignal;
 }
@@ -38,7 +39,7 @@ const ranOnce = (trial: Trial): RanTrial =>
   });
 
 /** Notes which seeds are run, and stops before the handful that has `stopAt` of them done. */
-async function hunt({ file, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
+async function hunt({ folder, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
   const interrupt = new AbortController();
   const seeds: number[] = [];
   const answer = (task: HuntTask): HuntAnswer => {
@@ -56,7 +57,7 @@ async function hunt({ file, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
     stop: () => {},
     close: async () => {},
   };
-  const journal = openHuntJournal(file, KEY, true);
+  const journal = openHuntJournal(new OutputFolder(folder), KEY, true);
   const hunted = await huntAll({
     space: RAFT,
     seed: KEY.seed,
@@ -74,14 +75,14 @@ const essence = ({ runs, states, failures, groups }: Hunted) => ({ runs, states,
 
 describe('a hunt that goes on', () => {
   it('makes the runs that it would have made, and finds the same', async () => {
-    const fresh = () => join(mkdtempSync(join(tmpdir(), 'fivenines-')), 'hunt.jsonl');
-    const whole = await hunt({ file: fresh(), runs: RUNS });
+    const fresh = () => mkdtempSync(join(tmpdir(), 'fivenines-'));
+    const whole = await hunt({ folder: fresh(), runs: RUNS });
     expect(whole.hunted.groups.length).toBeGreaterThan(0);
-    const file = fresh();
-    const first = await hunt({ file, runs: RUNS }, 40);
+    const folder = fresh();
+    const first = await hunt({ folder, runs: RUNS }, 40);
     expect(first.hunted).toMatchObject({ interrupted: true, runs: first.seeds.length });
-    const second = await hunt({ file, runs: RUNS }, 180);
-    const third = await hunt({ file, runs: RUNS });
+    const second = await hunt({ folder, runs: RUNS }, 180);
+    const third = await hunt({ folder, runs: RUNS });
     expect([...first.seeds, ...second.seeds, ...third.seeds]).toEqual(whole.seeds);
     expect(essence(third.hunted)).toEqual(essence(whole.hunted));
   });

@@ -7,6 +7,7 @@ import { openFindingFiles } from '../../../../src/host/campaigns/hunt/hunt-files
 import type { ShrinkAnswer } from '../../../../src/host/campaigns/hunt/hunt-tasks.ts';
 import { HANG } from '../../../../src/host/campaigns/hunt/hunt-threads.ts';
 import { openHuntJournal } from '../../../../src/host/campaigns/journal/hunt-journal.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 import type { Finding } from '../../../../src/search/hunt/finding.ts';
 import { writtenKeys } from '../../../../src/search/hunt/fixed-options.ts';
 import type { Plan } from '../../../../src/search/hunt/plan.ts';
@@ -42,7 +43,7 @@ const answer = (shape: string, voters = 3): ShrinkAnswer => ({
 });
 
 describe('the journal of a hunt', () => {
-  const fresh = () => join(mkdtempSync(join(tmpdir(), 'fivenines-')), 'deep', 'hunt.jsonl');
+  const fresh = () => new OutputFolder(join(mkdtempSync(join(tmpdir(), 'fivenines-')), 'deep'));
   const MET = [
     { states: [1, -2, 2 ** 31 - 1], broken: false },
     { states: [], broken: true },
@@ -51,15 +52,15 @@ describe('the journal of a hunt', () => {
   const totals = (runs: number) => ({ runs, seconds: runs / 64, failures: { liveness: 1 } });
 
   it('tells how far it got, what its runs met, and what was found', () => {
-    const file = fresh();
-    const journal = openHuntJournal(file, KEY, false);
+    const folder = fresh();
+    const journal = openHuntJournal(folder, KEY, false);
     journal.finding(finding(1));
     journal.progress(totals(2), { firstRun: 0, met: MET.slice(0, 2) });
     journal.shrunk(finding(1), answer('a'));
     journal.progress(totals(3), { firstRun: 0, met: MET });
     journal.finding(finding(5));
-    appendFileSync(file, '{"type":"finding","find');
-    const { past } = openHuntJournal(file, KEY, true);
+    appendFileSync(folder.pathOf('hunt.jsonl'), '{"type":"finding","find');
+    const { past } = openHuntJournal(folder, KEY, true);
     expect(past).toEqual({
       ...totals(3),
       campaign: { firstRun: 0, past: MET },
@@ -70,30 +71,30 @@ describe('the journal of a hunt', () => {
   });
 
   it('knows no more than the last stage', () => {
-    const file = fresh();
-    const journal = openHuntJournal(file, KEY, false);
+    const folder = fresh();
+    const journal = openHuntJournal(folder, KEY, false);
     journal.progress(totals(3), { firstRun: 0, met: MET });
     journal.progress(totals(102), { firstRun: 100, met: MET.slice(1) });
-    expect(openHuntJournal(file, KEY, true).past.campaign).toEqual({ firstRun: 100, past: MET.slice(1) });
+    expect(openHuntJournal(folder, KEY, true).past.campaign).toEqual({ firstRun: 100, past: MET.slice(1) });
   });
 
   it('keeps records that belong to another hunt or are not wanted', () => {
-    const file = fresh();
-    openHuntJournal(file, KEY, false).progress(totals(3), { firstRun: 0, met: MET });
-    const other = openHuntJournal(file, { ...KEY, code: 'changed' }, true);
+    const folder = fresh();
+    openHuntJournal(folder, KEY, false).progress(totals(3), { firstRun: 0, met: MET });
+    const other = openHuntJournal(folder, { ...KEY, code: 'changed' }, true);
     expect(other.past.runs).toBe(0);
     other.progress(totals(1), { firstRun: 0, met: MET.slice(0, 1) });
-    const anew = openHuntJournal(file, KEY, false);
+    const anew = openHuntJournal(folder, KEY, false);
     expect([anew.past.runs, anew.there.runs]).toEqual([0, 3]);
     // The same runs again.
     anew.progress(totals(1), { firstRun: 0, met: MET.slice(0, 1) });
-    expect(openHuntJournal(file, KEY, true).past.runs).toBe(3);
+    expect(openHuntJournal(folder, KEY, true).past.runs).toBe(3);
   });
 
   it('does not go on from a hunt of another engine', () => {
-    const file = fresh();
-    openHuntJournal(file, { ...KEY, engine: 'f' }, true).shrunk(finding(3), answer('a'));
-    const { there, foreign, hasOtherHunts } = openHuntJournal(file, KEY, true);
+    const folder = fresh();
+    openHuntJournal(folder, { ...KEY, engine: 'f' }, true).shrunk(finding(3), answer('a'));
+    const { there, foreign, hasOtherHunts } = openHuntJournal(folder, KEY, true);
     expect(there.answers.size).toBe(0);
     expect(foreign).toEqual([{ build: 'fivenines 1 (engine f)', records: 1, isLast: true }]);
     expect(hasOtherHunts).toBe(false);
@@ -103,14 +104,15 @@ describe('the journal of a hunt', () => {
 describe('files of findings', () => {
   it('replace those of the same hunt, and leave those of another one', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'fivenines-'));
-    const names = () => readdirSync(folder).filter((name) => !name.endsWith('.jsonl'));
+    const names = () => readdirSync(folder).filter((name) => name.endsWith('.yaml'));
     /** A hunt that hangs with so many voters. */
     const hunt = async (seed: number, voters: number): Promise<string[]> => {
-      const journal = openHuntJournal(join(folder, 'hunt.jsonl'), { ...KEY, seed }, false);
+      const output = new OutputFolder(folder);
+      const journal = openHuntJournal(output, { ...KEY, seed }, false);
       const moved: string[] = [];
       const replayer = { problemOf: async () => undefined };
       const about = { version: '1', plugins: [], run: {}, replayer, isOfOthers: journal.isOfOthers };
-      const files = openFindingFiles(folder, { ...about, onMoved: (_, to) => moved.push(basename(to)) });
+      const files = openFindingFiles(output, { ...about, onMoved: (_, to) => moved.push(basename(to)) });
       const groups = createFindingGroups();
       for (const each of [answer('a', voters + 2), answer('a', voters)]) {
         journal.shrunk(finding(1, HANG), each);

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -9,6 +9,7 @@ import {
   openJournal,
   readLines,
 } from '../../../../src/host/campaigns/journal/journal.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 import type { Build } from '../../../../src/host/process/build.ts';
 
 const fresh = (text?: string): string => {
@@ -20,7 +21,9 @@ const ABOUT = { fivenines: 'runs', version: '1', engine: 'e' } as const;
 
 function open(file: string, about: JournalHeader & Build = ABOUT) {
   const found: [string, JournalRecord][] = [];
-  const journal = openJournal(file, about, (record, header) => found.push([header.fivenines, record]));
+  const journal = openJournal(new OutputFolder(dirname(file)), 'runs.jsonl', about, (record, header) =>
+    found.push([header.fivenines, record]),
+  );
   return { ...journal, found };
 }
 
@@ -81,14 +84,10 @@ describe('a journal', () => {
     expect(readFileSync(file, 'utf8')).toBe('{"fivenines":"runs","journal":4,"version":"1","engine":"e"}\n');
   });
 
-  it.each(['kept', 'seed,value\n1,2\n', '{"a":1}\n'])('moves a file out of its way that is none: %j', (text) => {
+  it.each(['kept', 'seed,value\n1,2\n', '{"a":1}\n'])('refuses a file that is no journal: %j', (text) => {
     const file = fresh(text);
-    writeFileSync(file.replace('runs', 'runs-1'), 'taken');
-    const { movedTo, found } = open(file);
-    expect(found).toEqual([]);
-    expect(movedTo).toBe(file.replace('runs', 'runs-2'));
-    expect(readFileSync(movedTo ?? '', 'utf8')).toBe(text);
-    expect(readdirSync(dirname(file)).sort()).toEqual(['runs-1.jsonl', 'runs-2.jsonl', 'runs.jsonl']);
+    expect(() => open(file)).toThrow(`${file} is in the way`);
+    expect(readFileSync(file, 'utf8')).toBe(text);
   });
 });
 
@@ -97,8 +96,9 @@ describe('finished runs', () => {
     readonly seed: number;
     readonly wallSeconds: number;
   }
+  const placeOf = (file: string) => ({ folder: new OutputFolder(dirname(file)), name: 'runs.jsonl' });
   const openRuns = (file: string, keys: string[], resume = true) =>
-    openFinishedRuns<Run>({ file, about: ABOUT, keys, resume, nameOf: ({ seed }) => seed });
+    openFinishedRuns<Run>({ ...placeOf(file), about: ABOUT, keys, resume, nameOf: ({ seed }) => seed });
   const run = (seed: number): Run => ({ seed, wallSeconds: 0.5 });
 
   it('are reused for the same simulation, and kept for others', () => {
@@ -130,7 +130,7 @@ describe('finished runs', () => {
     const runs = openRuns(file, ['a']);
     expect(runs.has('a', 1)).toBe(false);
     expect(runs.foreign).toEqual([{ build: 'fivenines 1 (engine f)', records: 1, isLast: true }]);
-    const merged = { file: fresh(), about: ABOUT, keys: ['a'], resume: true, shards: [file] };
+    const merged = { ...placeOf(fresh()), about: ABOUT, keys: ['a'], resume: true, shards: [file] };
     expect(openFinishedRuns<Run>({ ...merged, nameOf: ({ seed }) => seed }).has('a', 1)).toBe(false);
   });
 

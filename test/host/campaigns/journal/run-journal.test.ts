@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { openRunJournal, type RunJournalOptions } from '../../../../src/host/campaigns/journal/run-journal.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import type { FinishedRun } from '../../../../src/simulation/assemble-result.ts';
 import { SMALL, temporaryFolder } from '../../../cli/fivenines.ts';
@@ -10,7 +11,7 @@ function open(folder: string, { text = SMALL, ...options }: Call = {}) {
   const parsed = parseScenario({ name: 'small.yaml', text, sha256: String(text.length) });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const usual = { version: '1', engine: 'e', overrides: [], plugins: [], skip: true, timelineSeed: 7, resume: true };
-  return openRunJournal({ folder, scenario: parsed.scenario, ...usual, ...options });
+  return openRunJournal({ folder: new OutputFolder(folder), scenario: parsed.scenario, ...usual, ...options });
 }
 
 /** Seed 7 with its timeline, and seed 8 without. */

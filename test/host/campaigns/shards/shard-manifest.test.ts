@@ -10,6 +10,7 @@ import {
   writeShardManifest,
 } from '../../../../src/host/campaigns/shards/shard-manifest.ts';
 import { readShard } from '../../../../src/host/commands/parts/sharding.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 
 const BUILD = { version: '1', engine: 'e' };
 const NOTE: ShardManifest = {
@@ -71,7 +72,7 @@ describe('the note of a shard', () => {
       ok: false,
       message: expect.stringContaining('is not a shard folder'),
     });
-    writeShardManifest(folder, NOTE);
+    writeShardManifest(new OutputFolder(folder), NOTE);
     expect(readShardManifest(folder)).toEqual({ ok: true, note: NOTE });
     for (const text of ['{}', 'null', '{"schema": 2}', 'hello']) {
       writeFileSync(join(folder, 'shard.json'), text);

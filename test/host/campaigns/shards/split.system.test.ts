@@ -1,7 +1,7 @@
 /** Any split into shards, put together, is the whole: of finished runs, and of hunts. */
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CHUNK_RUNS } from '../../../../src/host/campaigns/hunt/hunt-chunk.ts';
@@ -11,6 +11,7 @@ import type { HuntThreads } from '../../../../src/host/campaigns/hunt/hunt-threa
 import { openFinishedRuns } from '../../../../src/host/campaigns/journal/finished-runs.ts';
 import { openHuntJournal } from '../../../../src/host/campaigns/journal/hunt-journal.ts';
 import { isOwn, pieceOf } from '../../../../src/host/campaigns/shards/shard.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 import type { Trial } from '../../../../src/search/hunt/campaign.ts';
 import { markOf } from '../../../../src/search/hunt/coverage/corpus.ts';
 import type { Plan } from '../../../../src/search/hunt/plan.ts';
@@ -22,7 +23,8 @@ const newFolder = (): string => mkdtempSync(join(tmpdir(), 'fivenines-'));
 describe('finished runs of shards', () => {
   const runsIn = (file: string, keys: readonly string[], shards?: readonly string[]) =>
     openFinishedRuns<{ seed: number; wallSeconds: number; found: string }>({
-      file,
+      folder: new OutputFolder(dirname(file)),
+      name: 'runs.jsonl',
       keys,
       shards,
       resume: true,
@@ -52,13 +54,13 @@ describe('finished runs of shards', () => {
           .sort((a, b) => a.at - b.at)
           .map(({ each }) => each);
       const files = Array.from({ length: of }, (_, i) => {
-        const file = join(folder, `${i}.jsonl`);
+        const file = join(folder, `${i}`, 'runs.jsonl');
         const journal = runsIn(file, keys);
         const own = runs.filter(({ piece }) => isOwn({ index: i + 1, of }, piece));
         for (const { key, run } of shuffled(own)) journal.append(key, run);
         return file;
       });
-      const merged = join(folder, 'merged.jsonl');
+      const merged = join(folder, 'runs.jsonl');
       // Twice, as people do.
       for (const journal of [runsIn(merged, keys, shuffled(files)), runsIn(merged, keys, files)]) {
         for (const { key, run } of runs) expect(journal.find(key, run.seed)).toEqual(run);
@@ -122,10 +124,11 @@ describe('a hunt in shards', () => {
     const how = { space: RAFT, seed: 1, runs: RUNS, jobs, threads: threadsOf(delays) };
     const files: string[] = [];
     for (let index = 1; index <= of; index++) {
-      files.unshift(join(folder, `${index}.jsonl`));
-      await huntShard({ ...how, shard: { index, of }, journal: openHuntJournal(files[0], KEY, true) });
+      const own = new OutputFolder(join(folder, `${index}`));
+      files.unshift(own.pathOf('hunt.jsonl'));
+      await huntShard({ ...how, shard: { index, of }, journal: openHuntJournal(own, KEY, true) });
     }
-    const journal = openHuntJournal(join(folder, 'merged.jsonl'), KEY, true, files);
+    const journal = openHuntJournal(new OutputFolder(folder), KEY, true, files);
     const { seconds, runsPerSecond, ...result } = await concludeChunks(journal.chunks(), {
       ...how,
       journal,

@@ -1,18 +1,20 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { createProgress } from '../../../../src/cli/terminal.ts';
 import { type EarlyAnswer, EarlyReports } from '../../../../src/host/commands/parts/early-reports.ts';
+import { OutputFolder } from '../../../../src/host/files/output/output-folder.ts';
 import { folderWith } from '../../../cli/fivenines.ts';
 
 it('prints an answer again once it has changed by half or is of another kind, and takes it back with its report', async () => {
   const said: string[] = [];
   const stderr = vi.spyOn(process.stderr, 'write').mockImplementation((text) => said.push(String(text).trim()) > 0);
   const folder = folderWith({});
-  const reports = new EarlyReports('year', folder, ['result.json']);
+  const output = new OutputFolder(folder);
+  const reports = new EarlyReports('year', output, ['result.json']);
   const write = async () => {
-    writeFileSync(join(folder, 'result.json'), '');
+    output.write('result.json', '');
     return 'result.json';
   };
   const answers: [EarlyAnswer['kind'], number][] = [

@@ -1,0 +1,315 @@
+/**
+ * The owner of an output folder. Commands and library calls write, rename and remove their files only through it.
+ *
+ * A file is *ours* if the folder's list has its name and checksum, or if it is a journal. Every other file is the user's, including one of ours
+ * that has been edited, and no method changes it. Names are paths within the folder, with forward slashes. Methods throw the system's errors.
+ */
+import { createHash } from 'node:crypto';
+import {
+  closeSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  realpathSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  truncateSync,
+} from 'node:fs';
+import { dirname, join, posix, relative, resolve } from 'node:path';
+import { sayAside } from '../../process/line-aside.ts';
+import { UsageError } from '../../process/usage-error.ts';
+import { renameFile } from '../rename-file.ts';
+import { appendParts, type FileContent, freeName, makeFolder, temporaryName, writeContent } from '../write-file.ts';
+import { checksumOfFile, FileList, type ListedFile } from './file-list.ts';
+import { messages, type Obstacle } from './messages.ts';
+import { isJournal, recogniseFiles } from './recognise-files.ts';
+
+/** A name that a command may write, or the names of its files directly in a subfolder (`.` for the folder itself). */
+export type PlannedName = string | { readonly subfolder: string; readonly files: Pick<RegExp, 'test'> };
+
+const TEMPORARY = /\.\d+\.tmp$/;
+/** It gets the recognised files that a command replaces. No checksum tells whether the user has edited them. */
+const EARLIER_FILES = 'earlier-report';
+
+const statOf = (path: string) => lstatSync(path, { bigint: true, throwIfNoEntry: false });
+
+export class OutputFolder {
+  readonly path: string;
+  /** The file, or the name, of the input whose output this is. */
+  readonly source: string | undefined;
+  private loaded: FileList | undefined;
+  private checkLock: (() => void) | undefined;
+  private earlierFiles: string | undefined;
+  private readonly written = new Set<string>();
+  /** By name. A checksum holds as long as the file's `stamp` does, which spares reading large files again. */
+  private readonly checksums = new Map<string, { readonly stamp: string; readonly sha256: string }>();
+
+  /** It touches no file until it is used. */
+  constructor(path: string, source?: string) {
+    this.path = path;
+    this.source = source;
+  }
+
+  pathOf(name: string): string {
+    return join(this.path, name);
+  }
+
+  /** The process has locked the folder. `checkLock` runs before each change, and throws if the lock is lost. */
+  hold(checkLock: () => void): void {
+    this.checkLock = checkLock;
+    this.loaded = undefined;
+  }
+
+  /** Call it before the first write. It records the source, and removes the temporary files of a killed command. */
+  begin(): void {
+    this.removeEarlier(TEMPORARY);
+    if (this.source !== undefined) this.list.setSource(this.digestOf(this.source));
+  }
+
+  /** Shortens the list. Call it before the lock is released. */
+  end(): void {
+    this.checkLock?.();
+    try {
+      this.loaded?.compact();
+    } catch {
+      // A full disk has no room for a second list. The longer one says the same.
+    }
+  }
+
+  /** Whether its files are the output of `source`. Undefined if that is unknown. */
+  isOf(source: string): boolean | undefined {
+    const stored = new FileList(this.path).source;
+    return stored === undefined ? undefined : stored === this.digestOf(source);
+  }
+
+  /** Whether a file of ours has this name. */
+  has(name: string): boolean {
+    return this.versionAt(name) !== undefined;
+  }
+
+  /** Whether this object has written it. */
+  hasWritten(name: string): boolean {
+    return this.written.has(name);
+  }
+
+  /** Whether fivenines has written a file of this name, which the user may have edited since. */
+  lists(name: string): boolean {
+    return this.list.versionsOf(name).length > 0;
+  }
+
+  canWrite(name: string): boolean {
+    return this.obstacleTo(name) === undefined;
+  }
+
+  /** Throws a UsageError that names the user's files among these. */
+  requireWritable(planned: readonly PlannedName[]): void {
+    const obstacles = planned.flatMap((each) =>
+      typeof each === 'string' ? (this.obstacleTo(each) ?? []) : this.obstaclesIn(each.subfolder, each.files),
+    );
+    const distinct = new Map(obstacles.map((obstacle) => [obstacle.path, obstacle]));
+    if (distinct.size > 0) throw new UsageError(messages.inTheWay([...distinct.values()]));
+  }
+
+  /** Writes the file whole or not at all. Throws a UsageError if the user has a file of that name. */
+  write(name: string, content: FileContent): void {
+    this.stage(name, content);
+    this.commit(name);
+  }
+
+  /** As `write`, unless a file has the name. Of several processes without a lock, only one gets true. */
+  create(name: string, content: FileContent): boolean {
+    if (statOf(this.pathOf(name)) !== undefined) return false;
+    const temporary = this.stage(name, content);
+    try {
+      this.list.add({ file: name, sha256: this.checksumAt(temporaryName(name)) });
+      closeSync(openSync(this.pathOf(name), 'wx'));
+      this.move(temporaryName(name), name);
+      return true;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+      throw error;
+    } finally {
+      rmSync(temporary, { force: true });
+    }
+  }
+
+  /** Returns the temporary path to which the caller, or one of its threads, may write the file. `commit` gives it its name. */
+  reserve(name: string): string {
+    const temporary = temporaryName(name);
+    this.requireWritable([name, temporary]);
+    this.checkLock?.();
+    // Only the holder of the lock can tell that a temporary file is left over.
+    if (this.checkLock !== undefined) this.list.add({ file: temporary });
+    return this.pathOf(temporary);
+  }
+
+  commit(name: string): void {
+    const temporary = temporaryName(name);
+    try {
+      this.replace(temporary, { file: name, sha256: this.checksumAt(temporary) });
+    } catch (error) {
+      rmSync(this.pathOf(temporary), { force: true });
+      throw error;
+    }
+  }
+
+  /** Adds to a journal, as `appendParts` does. `length`: the number of bytes to keep, if the journal ends with half a line. */
+  append(name: string, parts: (size: number) => Iterable<string>, length?: number): void {
+    this.checkLock?.();
+    if (!this.written.has(name)) {
+      this.requireWritable([name]);
+      this.list.add({ file: name });
+      this.list.confirm(name);
+      this.written.add(name);
+    }
+    if (length !== undefined) truncateSync(this.pathOf(name), length);
+    appendParts(this.pathOf(name), parts);
+  }
+
+  /** Does nothing unless `from` is ours. */
+  rename(from: string, to: string): void {
+    const version = this.versionAt(from);
+    if (version !== undefined) this.replace(from, { ...version, file: to });
+  }
+
+  /** Does nothing unless the file is ours. Subfolders go with their last file. */
+  remove(name: string): void {
+    const version = this.versionAt(name);
+    if (version === undefined) return;
+    this.checkLock?.();
+    if (version.foundAs === undefined) rmSync(this.pathOf(name), { force: true });
+    else this.keepEarlier(name, version.foundAs);
+    this.list.forget(name);
+    this.written.delete(name);
+    for (let parent = posix.dirname(name); parent !== '.'; parent = posix.dirname(parent))
+      if (!removeIfEmpty(this.pathOf(parent))) break;
+  }
+
+  /** The listed names that match. Their files may be gone or edited. */
+  listed(names: RegExp): string[] {
+    return this.list.names.filter((name) => names.test(name));
+  }
+
+  /** Removes the matching files that earlier commands have written. */
+  removeEarlier(names: RegExp): void {
+    for (const name of this.listed(names)) if (!this.written.has(name)) this.remove(name);
+  }
+
+  /** Removes all files of ours, and the folder if the user has none in it. */
+  clear(): void {
+    this.removeEarlier(/./);
+    this.end();
+    removeIfEmpty(this.path);
+  }
+
+  /** Makes the file ours as it is now. The caller has saved all that the user added to it. */
+  takeBack(name: string): void {
+    this.checkLock?.();
+    if (!this.has(name)) this.list.add({ file: name, sha256: this.checksumAt(name) });
+  }
+
+  private get list(): FileList {
+    if (this.loaded !== undefined) return this.loaded;
+    const list = new FileList(this.path);
+    for (const file of list.isStored ? [] : recogniseFiles(this.path))
+      list.remember({ file, sha256: this.checksumAt(file), foundAs: file });
+    this.loaded = list;
+    return list;
+  }
+
+  /** The list names no path outside its folder, since users publish it. A project that is moved as a whole keeps its digests. */
+  private digestOf(source: string): string {
+    const file = statSync(source, { throwIfNoEntry: false })?.isFile() ? realpathSync(source) : resolve(source);
+    return createHash('sha256')
+      .update(relative(realpathSync(this.path), file))
+      .digest('hex')
+      .slice(0, 16);
+  }
+
+  private checksumAt(name: string): string {
+    const stats = statOf(this.pathOf(name));
+    const stamp = `${stats?.ino} ${stats?.size} ${stats?.ctimeNs}`;
+    const known = this.checksums.get(name);
+    if (known?.stamp === stamp) return known.sha256;
+    const sha256 = checksumOfFile(this.pathOf(name));
+    if (!TEMPORARY.test(name)) this.checksums.set(name, { stamp, sha256 });
+    return sha256;
+  }
+
+  /** Undefined unless a file of ours has this name. */
+  private versionAt(name: string): ListedFile | undefined {
+    const versions = this.list.versionsOf(name);
+    const isFile = statOf(this.pathOf(name))?.isFile() === true;
+    if (isFile && TEMPORARY.test(name)) return versions[0];
+    const sha256 = isFile && versions.some((version) => version.sha256) ? this.checksumAt(name) : undefined;
+    const same = sha256 && versions.find((version) => version.sha256 === sha256);
+    return same || (isJournal(this.pathOf(name)) ? { file: name } : undefined);
+  }
+
+  private obstacleTo(name: string): Obstacle | undefined {
+    const above = this.obstacleToFolder(posix.dirname(name));
+    if (above !== undefined || statOf(this.pathOf(name)) === undefined || this.has(name)) return above;
+    return { path: this.pathOf(name), isEdited: this.lists(name) };
+  }
+
+  private obstacleToFolder(name: string): Obstacle | undefined {
+    if (name === '.') return undefined;
+    const path = this.pathOf(name);
+    const above = this.obstacleToFolder(posix.dirname(name));
+    if (above !== undefined || statOf(path) === undefined) return above;
+    return statSync(path, { throwIfNoEntry: false })?.isDirectory() ? undefined : { path, isEdited: false };
+  }
+
+  private obstaclesIn(subfolder: string, files: Pick<RegExp, 'test'>): Obstacle[] {
+    const above = this.obstacleToFolder(subfolder);
+    if (above !== undefined) return [above];
+    const names = statOf(this.pathOf(subfolder)) === undefined ? [] : readdirSync(this.pathOf(subfolder));
+    return names.flatMap((name) => (files.test(name) && this.obstacleTo(posix.join(subfolder, name))) || []);
+  }
+
+  private stage(name: string, content: FileContent): string {
+    const temporary = this.reserve(name);
+    writeContent(temporary, content);
+    return temporary;
+  }
+
+  /** Gives the file `from` the name of `version`. The user may have put a file there while the command ran, so it looks again. */
+  private replace(from: string, version: ListedFile): void {
+    const { file } = version;
+    this.requireWritable([file]);
+    this.checkLock?.();
+    const foundAs = this.versionAt(file)?.foundAs;
+    if (foundAs !== undefined) this.keepEarlier(file, foundAs);
+    this.list.add(version);
+    this.move(from, file);
+  }
+
+  private move(from: string, to: string): void {
+    renameFile(this.pathOf(from), this.pathOf(to), this.checkLock);
+    this.list.confirm(to);
+    this.list.forget(from);
+    this.checksums.delete(to);
+    this.written.add(to);
+  }
+
+  private keepEarlier(name: string, foundAs: string): void {
+    if (this.earlierFiles === undefined) {
+      const usual = this.pathOf(EARLIER_FILES);
+      this.earlierFiles = statOf(usual) === undefined ? usual : freeName(usual);
+      sayAside(messages.keptEarlier(this.path, this.earlierFiles));
+    }
+    const kept = join(this.earlierFiles, foundAs);
+    makeFolder(dirname(kept));
+    renameFile(this.pathOf(name), kept, this.checkLock);
+  }
+}
+
+function removeIfEmpty(folder: string): boolean {
+  try {
+    rmdirSync(folder);
+    return true;
+  } catch {
+    return false;
+  }
+}
