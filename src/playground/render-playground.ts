@@ -22,12 +22,18 @@ export interface PlaygroundCode {
   readonly licences: readonly Licence[];
 }
 
+/** Without comments and needless spaces. No string in the styles has punctuation. */
+const compact = (style: string): string => style.replace(/\/\*.*?\*\//g, '').replace(/\s*([{};,])\s*|(:) /g, '$1$2');
+
 export function renderPlayground(data: EmbeddedData, { script, editor, licences }: PlaygroundCode): Promise<string> {
   const { scenes, ruleLabs, version } = data;
   const [only, ...others] = [...scenes, ...(ruleLabs?.labs ?? [])];
+  const hasLab = ruleLabs !== undefined || scenes.some(({ lab }) => lab !== undefined);
   return renderDocument({
     title: others.length === 0 ? only.title : 'A cluster to play with',
-    style: PAGE_STYLE + PLAYGROUND_STYLE + LAB_STYLE + (ruleLabs ? WALKTHROUGH_STYLE + RULE_LAB_STYLE : ''),
+    style: compact(
+      PAGE_STYLE + PLAYGROUND_STYLE + (hasLab ? LAB_STYLE : '') + (ruleLabs ? WALKTHROUGH_STYLE + RULE_LAB_STYLE : ''),
+    ),
     content: html`<div id="play"><h1>${others.length === 0 ? only.title : 'fivenines'}</h1>
 <p>This page simulates a cluster, and needs scripts for that.</p></div>`,
     footer: `Written by fivenines ${version}. The simulation runs in this page and makes no network requests.`,
