@@ -205,6 +205,14 @@ button[disabled] { opacity: 0.4; cursor: default; text-decoration: none; }
 .entries { display: flex; justify-content: flex-end; gap: 2px; overflow: hidden; height: 20px; }
 ${LOG_CELL_STYLE}
 .paper { position: relative; overflow: hidden; margin: 0.3rem 0 0.7rem; background: var(--wash); border-radius: 8px; }
+.unrun { font-size: 0.875rem; }
+.versions { margin: 0.3rem 0 0.6rem; }
+.versions summary { font-size: 0.875rem; }
+.versions ul { max-height: 20rem; margin: 0; padding: 0; overflow-y: auto; font-size: 0.875rem; }
+.versions li { display: flex; align-items: baseline; gap: 1rem; border-top: 1px solid var(--line); }
+.versions li details { flex: 1; min-width: 0; margin: 0; }
+.versions li summary { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; color: var(--quiet); }
+.versions code, .versions pre { font-size: 0.75rem; color: var(--ink); }
 .scenario .bad { font-size: 0.875rem; margin-bottom: 0.4rem; }
 .marks { position: absolute; top: calc(0.9rem + 1px); left: 0; width: 100%; pointer-events: none; }
 .marks rect { fill: var(--accent); opacity: 0.16; }

@@ -9,7 +9,7 @@ import { openEmbedded } from '../../scenario/files/extract.ts';
 import type { ComparedRun } from '../../simulation/compare/assemble-comparison.ts';
 import type { Clip } from '../lab/clip/clip.ts';
 import { completeScenario, type Suggestions } from '../lab/complete-scenario.ts';
-import { LabComparison, type LabPlan } from '../lab/lab-comparison.ts';
+import { controlledText, LabComparison, type LabPlan } from '../lab/lab-comparison.ts';
 import type { LabSpec } from '../lab/lab-spec.ts';
 import type { LabState } from '../lab/lab-state.ts';
 import { ownAlgorithm } from '../lab/own-algorithm.ts';
@@ -70,6 +70,7 @@ export interface Questions {
   /** `script`: the last valid version of the text, which is known up to the cursor. */
   completeScenario(script: PlayedScenario, before: string): Suggestions;
   ownScript(text: string, name: FunctionName): OwnScript;
+  controlledText(script: PlayedScenario, spec: LabSpec, state: LabState): string;
   /** See `LabComparison`, for this and the following. */
   openLab(script: PlayedScenario, spec: LabSpec, state: LabState, hasOwn: boolean): LabPlan;
   runLab(variant: number, seed: number): ComparedRun;
@@ -143,6 +144,7 @@ const answers: Questions = {
   readLab: (script) => readLab(sourceOf(script)),
   completeScenario: (script, before) => completeScenario(before, () => readLab(sourceOf(script)).lab?.metrics ?? []),
   ownScript: (text, name) => ownScript(text, ONE_FUNCTION_KINDS[name]),
+  controlledText: (script, spec, state) => controlledText(sourceOf(script), spec, state),
   openLab(script, spec, state, hasOwn) {
     const own = hasOwn && spec.own ? ownAlgorithm(spec.own.functionName, print, reportProgress) : undefined;
     lab = once(() => new LabComparison(sourceOf(script), spec, state, own));

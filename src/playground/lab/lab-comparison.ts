@@ -58,6 +58,15 @@ function withOwn(spec: LabSpec, value: string): LabSpec {
   };
 }
 
+const overridesOfControls = ({ controls = [] }: LabSpec, set: LabState['set']): Override[] =>
+  controls.flatMap(({ path, values, initial }, i): Override[] => (set[i] === initial ? [] : [[path, values[set[i]]]]));
+
+/** The lab's file with the settings of its controls. While no control is moved, the text keeps its comments and its layout. */
+export function controlledText(source: ScenarioSource, spec: LabSpec, { set }: LabState): string {
+  const overrides = overridesOfControls(spec, set);
+  return overrides.length === 0 ? source.text : printJoined(withOverrides(joinedTree(source), overrides));
+}
+
 export class LabComparison {
   private readonly source: ScenarioSource;
   private readonly ticked: readonly (readonly number[])[];
@@ -82,9 +91,7 @@ export class LabComparison {
     const changes = whole.changes?.filter((_, i) => ticked[0].includes(i + 1));
     this.source = source;
     this.ticked = ticked;
-    this.controlled = (whole.controls ?? []).flatMap(({ path, values, initial }, i): Override[] =>
-      set[i] === initial ? [] : [[path, values[set[i]]]],
-    );
+    this.controlled = overridesOfControls(whole, set);
     // The author answered for the initial settings.
     const isAsWritten = ownName === undefined && off.length === 0 && this.controlled.length === 0;
     this.spec = { ...whole, vary, changes, ...(!isAsWritten && { answer: undefined, claims: undefined }) };

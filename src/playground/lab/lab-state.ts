@@ -26,12 +26,6 @@ export const initialState = ({ controls = [] }: LabSpec): LabState => ({
   off: [],
 });
 
-/** Whether a state of one lab means the same in the other. */
-export function haveSameChoices(a: LabSpec, b: LabSpec): boolean {
-  const choicesOf = ({ vary, changes, controls }: LabSpec): string => JSON.stringify([vary, changes, controls]);
-  return choicesOf(a) === choicesOf(b);
-}
-
 export const axesOf = ({ vary, changes }: CompareSpec): readonly CompareAxis[] =>
   changes ? [axisOfChanges(changes)] : vary;
 

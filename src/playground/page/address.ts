@@ -187,7 +187,8 @@ function readBranches(json: string, sceneText: string): SavedBranch[] {
   for (const [i, { parent, seed, words, line, change }] of (saved as Record<string, unknown>[]).entries()) {
     const from = isWhole(parent, i - 1) ? parent : undefined;
     const before = from === undefined ? sceneText : branches[from].text;
-    const isValid = (from === undefined) === (i === 0) && isWhole(seed, Number.MAX_SAFE_INTEGER);
+    const isValid =
+      (from === undefined) === (i === 0) && (seed === undefined || isWhole(seed, Number.MAX_SAFE_INTEGER));
     if (!isValid || !isChangeOf(before, change)) throw damaged(messages.unreadable);
     branches.push({
       parent: from,

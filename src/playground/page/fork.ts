@@ -1,50 +1,73 @@
-/** The user actions that start a new branch from the one that is shown. */
+/** The user actions that start a new branch from the one that is shown. Each of them first runs an edit that has not been run yet. */
 import type { UserAction } from '../engine/user-action.ts';
 import type { AppliedAction, Branch } from './branch.ts';
 import { startEngine } from './engine-client.ts';
 import type { Selection, Show } from './show.ts';
 
-/** Does something to the run, here and now: another branch begins, and this one is kept. */
-export async function interfere(show: Show, action: UserAction): Promise<void> {
-  const { current } = show;
-  if (current === undefined) return;
+const EDIT_FAILED =
+  'The action was not taken, because your changed text cannot be run. Correct it, or discard the change.';
+
+/** Runs the text in the editor, and then `act` on the branch that has this text. An action during another one is ignored. */
+export async function runEdit(show: Show, act?: (branch: Branch) => Promise<unknown>): Promise<void> {
+  if (show.current === undefined || show.isForking) return;
+  show.isForking = true;
   show.playing = false;
-  const engine = startEngine(show.url);
-  const edited = await engine.ask('edit', current.script.text, action);
-  show.notice = edited.ok ? '' : edited.message;
-  if (edited.ok) await fork(show, edited.text, edited, engine);
-  else {
-    engine.close();
+  show.notice = '';
+  try {
+    if (await forkEdit(show)) await act?.(show.current);
+    else if (act !== undefined && show.problems.length > 0) show.notice = EDIT_FAILED;
+  } finally {
+    show.isForking = false;
     show.changed();
   }
 }
 
+/** Returns whether the shown branch now has the text of the editor. */
+async function forkEdit(show: Show): Promise<boolean> {
+  const draft = show.draft();
+  if (!draft.isEdited) return true;
+  const { text } = draft;
+  if (!(await fork(show, text, { words: 'edited by hand' }))) return false;
+  // The student may have typed on meanwhile.
+  show.draft().write(draft.text);
+  draft.write(draft.original);
+  return true;
+}
+
+/** Does something to the run, here and now: another branch begins, and this one is kept. */
+export const interfere = (show: Show, action: UserAction): Promise<void> =>
+  runEdit(show, (branch) => forkAction(show, branch, action));
+
+async function forkAction(show: Show, branch: Branch, action: UserAction): Promise<void> {
+  const engine = startEngine(show.url);
+  const edited = await engine.ask('edit', branch.script.text, action);
+  if (edited.ok) await fork(show, edited.text, edited, engine);
+  else {
+    show.notice = edited.message;
+    engine.close();
+  }
+}
+
 /** Lets the timer go off that makes a replica act: as a rule, it gives up waiting for a leader. */
-export async function fireTimer(show: Show, place: number): Promise<void> {
-  const { current } = show;
+export function fireTimer(show: Show, place: number): Promise<void> {
   const at = show.now();
-  const machine = current!.opened.layout.machines[place].name;
-  show.playing = false;
-  const by = await current!.findClockAdvance(at, place);
-  if (by !== undefined) return interfere(show, { do: 'clock-rush', machine, by, at });
-  show.notice = `No timer of ${machine} would make it do anything now.`;
-  show.changed();
+  const machine = show.current!.opened.layout.machines[place].name;
+  return runEdit(show, async (branch) => {
+    const placeNow = branch.opened.layout.machines.findIndex(({ name }) => name === machine);
+    const by = placeNow < 0 ? undefined : await branch.findClockAdvance(at, placeNow);
+    if (by === undefined) show.notice = `No timer of ${machine} would make it do anything now.`;
+    else await forkAction(show, branch, { do: 'clock-rush', machine, by, at });
+  });
 }
 
 /** Starts a branch with an edited text at the present moment. Returns whether it could. */
-export async function fork(
-  show: Show,
-  text: string,
-  action: AppliedAction,
-  engine = startEngine(show.url),
-): Promise<boolean> {
+async function fork(show: Show, text: string, action: AppliedAction, engine = startEngine(show.url)): Promise<boolean> {
   const { current } = show;
   if (current === undefined) return false;
   const branch = await show.tree.add(text, current.opened.seed, action, current, engine);
   if (branch === undefined) {
     const [problem] = show.problems;
     if (action.line !== undefined && problem !== undefined) show.notice = `${action.line}: ${problem.message}`;
-    show.changed();
     return false;
   }
   show.selection = sameIn(show.selection, branch, current);
@@ -61,10 +84,9 @@ function sameIn(selection: Selection | undefined, branch: Branch, from: Branch):
 }
 
 /** Starts a branch with the same text and a new seed. */
-export async function otherSeed(show: Show): Promise<void> {
-  const { current } = show;
-  if (current === undefined) return;
-  const seed = Math.max(...show.branches.map(({ opened }) => opened.seed)) + 1;
-  const branch = await show.tree.add(current.script.text, seed, { words: `seed ${seed}` }, current);
-  if (branch !== undefined) show.turnTo(branch);
-}
+export const otherSeed = (show: Show): Promise<void> =>
+  runEdit(show, async (current) => {
+    const seed = Math.max(...show.branches.map(({ opened }) => opened.seed)) + 1;
+    const branch = await show.tree.add(current.script.text, seed, { words: `seed ${seed}` }, current);
+    if (branch !== undefined) show.turnTo(branch);
+  });

@@ -12,6 +12,7 @@ import { fireTimer, interfere } from './fork.ts';
 import { formatLeft } from './format-time.ts';
 import { swatch } from './legend.ts';
 import type { Show } from './show.ts';
+import { onSingleClick } from './single-click.ts';
 
 /** Messages that are listed. */
 const LISTED = 6;
@@ -24,7 +25,7 @@ export function chosen(show: Show, frame: Frame): TemplateResult {
 }
 
 const action = (label: string, act: () => void, title?: string): TemplateResult =>
-  html`<button class="action" title=${title ?? nothing} @click=${act}>${label}</button>`;
+  html`<button class="action" title=${title ?? nothing} @click=${onSingleClick(act)}>${label}</button>`;
 
 /** Nothing unless the scenario can take the action. */
 const actionButton = (show: Show, label: string, act: UserAction, title?: string): TemplateResult | typeof nothing =>

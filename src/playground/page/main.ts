@@ -4,16 +4,19 @@ import { html, nothing, render, type TemplateResult } from 'lit-html';
 import { EMBEDDED_DATA_ID, type EmbeddedData, opensAsLab } from '../embedded-data.ts';
 import type { TraceSegment } from '../engine/trace-segment.ts';
 import type { Frame } from '../frame-at.ts';
+import { carryState } from '../lab/carry-state.ts';
+import { writeEditedState } from '../lab/edited-link.ts';
 import { readLabLink, writeLabLink } from '../lab/lab-link.ts';
-import { haveSameChoices, initialState } from '../lab/lab-state.ts';
 import { type Address, readAddress, writeAddress } from './address.ts';
 import { type Branch, titleOf } from './branch.ts';
 import { forgetKinds, learnKinds } from './colours.ts';
 import { controls, keyList, onShowKey, settings } from './controls.ts';
 import { describe, differingFrom } from './describe-view.ts';
+import { labDraft, versionStore } from './drafts/page-drafts.ts';
 import { drawCluster } from './draw-cluster.ts';
 import { drawTime, timeSlider } from './draw-time.ts';
 import { drawViolationProbability } from './draw-violation-probability.ts';
+import { ignoreClosed } from './engine-client.ts';
 import { otherSeed } from './fork.ts';
 import { formatCount } from './format-time.ts';
 import { Guide } from './guide.ts';
@@ -21,7 +24,6 @@ import { chosen } from './interfere.ts';
 import { LabAnimation } from './lab/animation.ts';
 import { LabSession } from './lab/lab-session.ts';
 import { labExcerpt, labView, type OpenLab } from './lab/lab-view.ts';
-import { saveWork } from './lab/saved-work.ts';
 import { Workbench } from './lab/workbench.ts';
 import { kindsIn, legend } from './legend.ts';
 import { lessonLink, onLessonKey } from './lesson-card.ts';
@@ -32,6 +34,7 @@ import { RuleLabSession } from './rule-lab/rule-lab-session.ts';
 import { ruleLabView } from './rule-lab/rule-lab-view.ts';
 import { branchList, scenario } from './scenario-text.ts';
 import { type Selection, Show } from './show.ts';
+import { onSingleClick } from './single-click.ts';
 import { tracePanel } from './trace-panel.ts';
 import { scriptUrl, unpackScript } from './unpack-script.ts';
 
@@ -52,15 +55,14 @@ let guide: Guide | undefined;
 let lab: OpenLab | undefined;
 /** Present while a protocol lab is shown. */
 let ruleLab: RuleLabSession | undefined;
-/** For the lab that opens next. */
-let labNotice = '';
+/** For the view that opens next. */
+let nextNotice = '';
 /** While an address is being opened, the page must not write its own. */
 let isOpening = false;
 /** The selection for which the picture was scrolled into view. */
 let revealed: Selection | undefined;
 /** The step of the lesson, and whether it was answered, for which the page was scrolled. */
 let scrolledStep = '';
-let draft: string | undefined;
 let zoom = 1;
 let panel: 'story' | 'scenario' = 'story';
 let due = false;
@@ -74,9 +76,6 @@ let addressTurn = 0;
 let inSight: HTMLElement | undefined;
 /** The text whose last action was scrolled to. */
 let inView: string | undefined;
-
-/** By scene: the address at which its lab was left. */
-const lastLab = new Map<number | undefined, string>();
 
 const show = new Show(url, still, redraw);
 
@@ -109,33 +108,54 @@ const notice = (): TemplateResult => html`<p class="bad notice" role="alert">${s
 
 function header(title: string, below: unknown): TemplateResult {
   const other = lab
-    ? html`· <a href="#scene=${scene}" @click=${watchEdited}>watch one run</a>`
-    : html`· <a href=${lastLab.get(scene) ?? `#lab=${scene}`} @click=${carryEdit}>compare its variants</a>`;
+    ? html`· <a href="#scene=${scene}" @click=${watchLab}>watch one run</a>`
+    : html`· <a href=${labOfRun() ?? `#lab=${scene}`} @click=${carryEdit}>compare its variants</a>`;
   return html`<header><p class="eyebrow">fivenines ${version} ${hasMenu ? html`· <a href="#" @click=${leave}>all scenes</a>` : nothing}
     ${scene !== undefined && scenes[scene].lab ? other : nothing}</p><h1>${title}</h1>${below}</header>`;
 }
 
-function watchEdited(event: Event): void {
-  if (lab === undefined || lab.session.scene.text === lab.bench.original.text) return;
+/** The address of the lab from which the shown run was opened. The browser keeps it through a reload, Back and Forward. */
+const labOfRun = (): string | undefined => history.state?.lab;
+
+async function watchLab(event: Event): Promise<void> {
   event.preventDefault();
-  playVariant(lab.session.scene.text);
+  const { bench } = lab!;
+  const text = await bench.controlledText().catch(ignoreClosed);
+  if (text === undefined) return;
+  if (bench.scenarioProblems.some(({ isWarning }) => !isWarning))
+    nextNotice = 'Your scenario has errors, so this is a run of its last valid version. The lab still has your text.';
+  await playFromLab(text, undefined);
 }
 
-/** What was changed in a run becomes the scenario of the lab, if it still has a comparison. */
+/** What the student has changed in a run becomes the scenario of the lab, if it still has a comparison. */
 function carryEdit(): void {
-  const text = show.current?.script.text;
-  if (text === undefined || scene === undefined || text === scenes[scene].text) return;
-  if (/^compare\s*:/m.test(text)) saveWork(scenes[scene], { scenario: text });
-  else if (text !== show.branches[0].script.text)
-    labNotice = 'The run that you changed has no `compare`, so the lab does not have those changes.';
+  if (show.current === undefined || scene === undefined) return;
+  const inRun = show.draft();
+  const { text } = inRun;
+  if (text === (labOfRun() === undefined ? scenes[scene] : show.branches[0].script).text) return;
+  if (!/^compare\s*:/m.test(text)) {
+    nextNotice = 'The run that you changed has no `compare`, so the lab does not have those changes.';
+    return;
+  }
+  const draft = labDraft(scenes[scene]);
+  if (draft.isEdited && draft.text !== text)
+    nextNotice =
+      'The lab now has the scenario of the run. Its previous text is under “Earlier versions” of the scenario.';
+  draft.write(text);
+  inRun.write(inRun.original);
 }
 
-async function playVariant(text: string): Promise<void> {
+function playVariant(text: string): Promise<void> {
   const plan = lab?.session.plan;
-  location.hash = await writeAddress(
-    { scene: scene ?? 0, branches: [{ text, seed: plan?.kind === 'runs' ? plan.seeds[0] : 1 }], branch: 0 },
-    scenes,
-  );
+  return playFromLab(text, plan?.kind === 'runs' ? plan.seeds[0] : undefined);
+}
+
+async function playFromLab(text: string, seed: number | undefined): Promise<void> {
+  const from = lab;
+  const next = await writeAddress({ scene: scene ?? 0, branches: [{ text, seed }], branch: 0 }, scenes);
+  if (lab === undefined || lab !== from) return;
+  history.pushState({ lab: address }, '', next);
+  followAddress();
 }
 
 function page(): TemplateResult {
@@ -172,7 +192,7 @@ function fullView(current: Branch, segment: TraceSegment | undefined): TemplateR
       ${drawViolationProbability(show, zoom)}
       ${settings(show, zoom, zoomBy)}
       ${branchList(show)}
-      <p class="quiet moment">seed ${seed} <button @click=${() => otherSeed(show)}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${layout.unseen > 0 ? html`; ${formatCount(layout.unseen)} more machines are not shown` : nothing}</p>
+      <p class="quiet moment">seed ${seed} <button @click=${onSingleClick(() => otherSeed(show))}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${layout.unseen > 0 ? html`; ${formatCount(layout.unseen)} more machines are not shown` : nothing}</p>
       ${keyList()}
     </div>
     <div class="right">${frame === undefined ? nothing : html`${machineList(show, frame)}${chosen(show, frame)}`}${panels()}</div>
@@ -205,12 +225,10 @@ function panels(): TemplateResult {
     };
     return html`<button role="tab" id="tab-${one}" aria-controls="panel" aria-selected=${panel === one} @click=${open}>${label}</button>`;
   };
-  const edit = (text: string | undefined): void => {
-    draft = text;
-    redraw();
-  };
+  const unrun = html`<p class="open unrun">Your changed text has not been run yet. An action runs it first.</p>`;
   return html`<section class="panels"><div class="tabs" role="tablist">${tab('story', 'What happens')}${tab('scenario', 'Its scenario')}</div>
-    <div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show, draft, edit)}</div></section>`;
+    <div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show)}</div>
+    ${show.draft().isEdited ? unrun : nothing}</section>`;
 }
 
 function leave(event: Event): void {
@@ -223,7 +241,6 @@ function leave(event: Event): void {
 async function open(wanted: Address): Promise<boolean> {
   if (scene !== wanted.scene) forgetKinds();
   scene = wanted.scene;
-  draft = undefined;
   zoom = 1;
   const { title, text, lesson } = scenes[scene];
   document.title = title;
@@ -232,9 +249,11 @@ async function open(wanted: Address): Promise<boolean> {
   scrollTo(0, 0);
   redraw();
   if (!(await show.open(scenes[scene], wanted))) return false;
+  if (show.current !== undefined && show.draft().isEdited) panel = 'scenario';
   if (own === undefined || own !== guide) return true;
   const { event, time, branches } = wanted;
-  const isStart = event === undefined && time === undefined && (branches[0].seed ?? lesson?.seed) === lesson?.seed;
+  const isPlanned = branches[0].text === text && (branches[0].seed ?? lesson?.seed) === lesson?.seed;
+  const isStart = event === undefined && time === undefined && isPlanned;
   const { step, isGuided } = wanted.lesson ?? { step: 0, isGuided: isStart };
   if (isGuided) await own.jumpTo(step);
   else own.step = Math.min(step, own.steps.length - 1);
@@ -253,20 +272,19 @@ function openLab(parts: URLSearchParams): boolean {
   show.close();
   document.title = scenes[index].title;
   scrollTo(0, 0);
+  const { text } = scenes[index];
   const session = new LabSession({ scene: scenes[index], spec, state }, url, () => {
     // An address describes the lab of the page, whose lists an edit may have changed.
-    const fitting = haveSameChoices(session.spec, spec) ? session.state : initialState(spec);
-    const guess = session.state.guess;
-    const next = writeLabLink(index, scenes[index].text, spec, { ...fitting, guess });
-    lastLab.set(index, next);
+    const edited = session.scene.text === text ? '' : writeEditedState(session.scene.text, session.state);
+    const next = writeLabLink(index, text, spec, carryState(session.state, session.spec, spec)) + edited;
     // Another address may be about to open.
-    if (location.hash === address && next !== address) {
+    if (location.hash === address && next !== address && lab?.session === session && lab.bench.isReady) {
       address = next;
       history.replaceState(null, '', next);
     }
     redraw();
   });
-  const bench = new Workbench(session, { engineCode, url, editor }, redraw);
+  const bench = new Workbench(session, parts, { engineCode, url, editor }, redraw);
   lab = { session, bench, animation: new LabAnimation(session, { prefersStill: still, isExcerpt }) };
   return true;
 }
@@ -316,8 +334,8 @@ async function followAddress(): Promise<void> {
   lab = undefined;
   ruleLab?.close();
   ruleLab = undefined;
-  show.notice = labNotice;
-  labNotice = '';
+  show.notice = nextNotice;
+  nextNotice = '';
   const parts = new URLSearchParams(address.slice(1));
   if (hasMenu && isMenuAnchor(data, address.slice(1))) await openMenuAt(address.slice(1));
   else if (parts.has('rule') || scenes.length === 0) {
@@ -332,7 +350,7 @@ async function followAddress(): Promise<void> {
 async function openRun(turn: number): Promise<void> {
   const { address: wanted, problem = '' } = await readAddress(location.hash, scenes);
   if (turn !== addressTurn) return;
-  show.notice = problem;
+  show.notice = problem || show.notice;
   const branches = wanted?.branches.map((branch) => ({ ...branch, seed: branch.seed ?? start.seed })) ?? [];
   if (wanted === undefined) await openStart();
   else if (
@@ -360,7 +378,7 @@ async function settle(): Promise<void> {
   const next = await writeAddress({ scene, ...show.address(), lesson: guide }, scenes);
   if (next === address || turn !== addressTurn || location.hash !== address) return;
   address = next;
-  history.replaceState(null, '', next);
+  history.replaceState(history.state, '', next);
 }
 
 /** On a narrow screen the actions of a selection cover the bottom of the page, so the picture moves above them. */
@@ -408,6 +426,7 @@ function keepPresentInView(): void {
     list.scrollTop = top - list.clientHeight / 3;
 }
 
+versionStore.subscribe(redraw);
 addEventListener('resize', redraw);
 addEventListener('hashchange', followAddress);
 addEventListener('keydown', (event) => {

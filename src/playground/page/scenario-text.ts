@@ -2,8 +2,10 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { download } from '../../report/browser/parts/download.ts';
 import { type Branch, divergenceOf, titleOf } from './branch.ts';
-import { fork } from './fork.ts';
+import { earlierVersions } from './drafts/earlier-versions.ts';
+import { runEdit } from './fork.ts';
 import { formatTime } from './format-time.ts';
 import type { Show } from './show.ts';
 
@@ -29,31 +31,21 @@ export function branchList(show: Show): TemplateResult | typeof nothing {
 }
 
 /** The text of the run: what was done is in it. */
-export function scenario(
-  show: Show,
-  draft: string | undefined,
-  edit: (text: string | undefined) => void,
-): TemplateResult {
+export function scenario(show: Show): TemplateResult {
   const { script, opened } = show.current!;
-  const changed = draft !== undefined && draft !== script.text;
-  const run = async (): Promise<void> => {
-    if (await fork(show, draft!, { words: 'edited by hand' })) edit(undefined);
-  };
-  const save = (): void => {
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([script.text], { type: 'text/yaml' }));
-    link.download = script.name.replace(/^.*\//, '').replace(/(\.ya?ml)?$/, '.yaml');
-    link.click();
-    URL.revokeObjectURL(link.href);
-  };
+  const draft = show.draft();
+  const { text, isEdited } = draft;
+  const save = (): void =>
+    download(script.name.replace(/^.*\//, '').replace(/(\.ya?ml)?$/, '.yaml'), 'text/yaml', draft.text);
   const first = new Set(show.branches[0].script.text.split('\n'));
-  const text = draft ?? script.text;
   const own = text.split('\n').flatMap((line, i) => (first.has(line) ? [] : [i]));
   return html`<div class="scenario">
-    ${show.problems.map(({ line, message, expected }) => html`<p class="bad">line ${line}: ${message}${expected === undefined ? '' : `; expected ${expected}`}</p>`)}
+    ${(isEdited ? show.problems : []).map(({ line, message, expected }) => html`<p class="bad">line ${line}: ${message}${expected === undefined ? '' : `; expected ${expected}`}</p>`)}
     <div class="paper"><svg class="marks" aria-hidden="true" height=${text.split('\n').length * LINE}>${own.map((i) => svg`<rect width="100%" y=${i * LINE} height=${LINE}></rect>`)}</svg>
-    <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => edit((event.target as HTMLTextAreaElement).value)}></textarea></div>
-    <p class="actions"><button class="action" ?disabled=${!changed} @click=${run}>Run the changed text</button><button class="action" @click=${save}>Save</button></p>
+    <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => draft.write((event.target as HTMLTextAreaElement).value)}></textarea></div>
+    <p class="actions"><button class="action" ?disabled=${!isEdited} @click=${() => runEdit(show)}>Run the changed text</button><button class="action" @click=${save}>Save</button>
+      <button class="action" ?disabled=${!isEdited} @click=${() => draft.write(draft.original)}>Discard the change</button></p>
+    ${earlierVersions(draft)}
     <p class="quiet">This scenario includes all your actions. Save it to repeat the run on the command line: <code>fivenines run FILE --seed ${opened.seed} --runs 1 --no-skip</code></p></div>`;
 }
 

@@ -2,12 +2,14 @@
 import type { Micros } from '../../core/time.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
 import { advancePlayback } from '../advance-playback.ts';
+import type { Draft } from '../drafts/draft.ts';
+import type { Scene } from '../embedded-data.ts';
 import type { OverviewLine } from '../engine/run-overview.ts';
-import type { PlayedScenario } from '../engine/worker.ts';
 import { type Frame, frameAt, type Moment } from '../frame-at.ts';
 import type { Address } from './address.ts';
 import type { Branch } from './branch.ts';
 import { BranchTree } from './branch-tree.ts';
+import { branchDraft } from './drafts/page-drafts.ts';
 import { Inspector } from './inspector.ts';
 import { initialRate, steppedRate, tripRate } from './playback-rate.ts';
 
@@ -35,10 +37,13 @@ export class Show {
   /** Lines that happen in every run are shown, too. */
   everything = false;
   notice = '';
+  /** True while a user action starts its branch. */
+  isForking = false;
   /** The URL of the engine's script. */
   readonly url: string;
   readonly changed: () => void;
   private readonly still: boolean;
+  private scene: Scene | undefined;
   private waited = 0;
   /** To be shown once its segment is there. */
   private wanted: Position | undefined;
@@ -68,17 +73,20 @@ export class Show {
   }
 
   /** Shows the branches of an address, at its moment. Returns false only if one of them has problems. */
-  async open(
-    script: PlayedScenario,
-    { branches: saved, branch, event, time = 0 }: Omit<Address, 'scene'>,
-  ): Promise<boolean> {
+  async open(scene: Scene, { branches: saved, branch, event, time = 0 }: Omit<Address, 'scene'>): Promise<boolean> {
     this.close();
-    const outcome = await this.tree.open(script, saved, branch);
+    this.scene = scene;
+    const outcome = await this.tree.open(scene, saved, branch);
     if (outcome !== 'opened') return outcome === 'superseded';
     this.selection = undefined;
     this.moment = { event: 0, time: this.branches[branch].opened.layout.start };
     this.turnTo(this.branches[branch], event === undefined ? { time } : { event });
     return true;
+  }
+
+  /** The text that the editor shows for a branch. */
+  draft(branch: Branch = this.current!): Draft {
+    return branchDraft(this.scene!, branch.script.text);
   }
 
   /** What a link needs to restore the branches and the moment. */

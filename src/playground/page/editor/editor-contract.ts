@@ -20,8 +20,8 @@ export interface EditorOptions {
 
 export interface Editor {
   readonly element: HTMLElement;
-  /** As an edit that can be undone. */
-  setText(text: string): void;
+  /** As an edit that can be undone. It does not call `onChange`. */
+  showText(text: string): void;
   setProblems(problems: readonly TextProblem[]): void;
   /** Moves the cursor and the focus there. */
   goTo(problem: TextProblem): void;

@@ -2,16 +2,25 @@
  * The editor of labs: CodeMirror 6, in a script of its own. It stands in a shadow root, where CodeMirror adopts its style sheets instead of
  * adding elements that the page's policy would refuse. Tab is left to the page, so that the keyboard can leave the editor.
  */
-import { autocompletion, type CompletionSource, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import {
+  autocompletion,
+  type CompletionSource,
+  closeBrackets,
+  closeBracketsKeymap,
+  closeCompletion,
+  currentCompletions,
+  selectedCompletionIndex,
+} from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { javascriptLanguage, localCompletionSource, typescriptLanguage } from '@codemirror/lang-javascript';
 import { yamlLanguage } from '@codemirror/lang-yaml';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
-import { EditorState, type Extension, type Text } from '@codemirror/state';
-import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { EditorState, type Extension, Prec, type Text, Transaction } from '@codemirror/state';
+import { EditorView, keymap, lineNumbers, type ViewUpdate } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { TextProblem } from '../../lab/read-lab.ts';
+import { changeBetween } from '../../text-change.ts';
 import { type CreateEditor, EDITOR_GLOBAL, type EditorOptions } from './editor-contract.ts';
 
 const THEME = EditorView.theme({
@@ -50,6 +59,19 @@ const completionOf =
     return { from: context.pos - found.replaces, options: found.options, validFor: /^[\w-]*$/ };
   };
 
+/** After a whole word or a quantity, Enter ends the line, unless the student has moved to another completion. */
+function closeNeedlessCompletion(view: EditorView): false {
+  const { state } = view;
+  const { head } = state.selection.main;
+  const [typed] = /[\w-]*$/.exec(state.sliceDoc(state.doc.lineAt(head).from, head)) as RegExpExecArray;
+  const isWhole = /^\d/.test(typed) || currentCompletions(state).some(({ label, apply = label }) => apply === typed);
+  if (isWhole && selectedCompletionIndex(state) === 0) closeCompletion(view);
+  return false;
+}
+
+const isUserEdit = ({ docChanged, transactions }: ViewUpdate): boolean =>
+  docChanged && !transactions.some((each) => each.annotation(Transaction.remote));
+
 function extensionsOf(options: EditorOptions): Extension {
   const isCode = options.language === 'javascript';
   const run = (): boolean => {
@@ -66,11 +88,12 @@ function extensionsOf(options: EditorOptions): Extension {
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
+    Prec.highest(keymap.of([{ key: 'Enter', run: closeNeedlessCompletion }])),
     autocompletion({ override: [completionOf(options), ...(isCode ? [localCompletionSource] : [])], icons: false }),
     keymap.of([{ key: 'Mod-Enter', run }, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': options.label }),
-    EditorView.updateListener.of(({ docChanged, state }) => docChanged && options.onChange?.(state.doc.toString())),
+    EditorView.updateListener.of((update) => isUserEdit(update) && options.onChange?.(update.state.doc.toString())),
   ];
 }
 
@@ -80,7 +103,12 @@ const createEditor: CreateEditor = (options) => {
   const view = new EditorView({ doc: options.text, extensions: extensionsOf(options), parent: root, root });
   return {
     element,
-    setText: (insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+    showText(text) {
+      // The smallest change leaves the cursor in place. CodeMirror has its own line ends.
+      const [from, to, insert] = changeBetween(view.state.doc.toString(), view.state.toText(text).toString());
+      if (from < to || insert !== '')
+        view.dispatch({ changes: { from, to, insert }, annotations: Transaction.remote.of(true) });
+    },
     setProblems(problems) {
       const placed = problems.filter(({ line }) => line !== undefined);
       const diagnostics = placed.map(

@@ -118,7 +118,7 @@ export interface OpenLab {
 
 /** Says which scenario the results belong to, if it is not the one that the page came with. */
 function editNotice({ session, bench }: OpenLab): TemplateResult | typeof nothing {
-  if (!bench.isEdited('scenario')) return nothing;
+  if (!bench.draft('scenario').isEdited) return nothing;
   const text = bench.scenarioProblems.some(({ isWarning }) => !isWarning)
     ? `Your scenario has errors. These are the results of ${session.scene.text === bench.original.text ? 'the original' : 'its last valid version'}.`
     : 'You have changed the scenario.';

@@ -4,6 +4,7 @@ import type { FunctionName } from '../../../algorithms/one-function/one-function
 import { holdNumbers } from '../../../report/format.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
 import { COMMON_NOTES, STARTERS } from '../../lab/starters.ts';
+import { earlierVersions } from '../drafts/earlier-versions.ts';
 import { ignoreClosed } from '../engine-client.ts';
 import { download } from './download.ts';
 import type { LabSession } from './lab-session.ts';
@@ -22,8 +23,6 @@ export function problemLine(bench: Pick<Workbench, 'editor'>, problem: TextProbl
   return html`<p class="problem ${isWarning ? 'open' : 'bad'}">${line === undefined ? nothing : place}${text}</p>`;
 }
 
-export const NOT_STORED = html`<p class="warning">This browser does not store your work. Download it before you leave.</p>`;
-
 export const printedLines = (lines: readonly string[]): TemplateResult | typeof nothing =>
   lines.length === 0 ? nothing : html`<pre class="output" tabindex="0" aria-label="Output">${lines.join('\n')}</pre>`;
 
@@ -31,7 +30,7 @@ export const fieldList = (fields: Readonly<Record<string, string>>): TemplateRes
   html`<dl>${Object.entries(fields).map(([field, meaning]) => html`<dt><code>${field}</code></dt><dd>${meaning}</dd>`)}</dl>`;
 
 const restoreButton = (bench: Workbench, tab: Tab, label: string): TemplateResult =>
-  html`<button ?disabled=${!bench.isEdited(tab)} @click=${() => bench.restore(tab)}>${label}</button>`;
+  html`<button ?disabled=${!bench.draft(tab).isEdited} @click=${() => bench.restore(tab)}>${label}</button>`;
 
 function verdict(lab: LabSession, bench: Workbench, name: FunctionName): TemplateResult {
   const { codeProblem, ranCode } = bench;
@@ -42,13 +41,14 @@ function verdict(lab: LabSession, bench: Workbench, name: FunctionName): Templat
   if (lab.isBusy) return html`<p class="quiet">Running …</p>`;
   if (lab.plan?.kind !== 'runs') return html`<p class="bad">The lab cannot run this comparison.</p>`;
   return html`<p class="standing ${standing?.isWin ? 'good' : ''}">${holdNumbers(standing?.text ?? 'Yours has run. The results have it beside the others.')}
-    ${ranCode === bench.text(name) ? nothing : html`<span class="quiet">You have changed the code since.</span>`}</p>`;
+    ${ranCode === bench.draft(name).text ? nothing : html`<span class="quiet">You have changed the code since.</span>`}</p>`;
 }
 
 function algorithmPanel(lab: LabSession, bench: Workbench, name: FunctionName): TemplateResult {
   const { subject, fields, notes } = STARTERS[name];
   return html`<div class="tools"><button class="forward" title="Ctrl-Enter" @click=${() => bench.run(name).catch(ignoreClosed)}>Run</button>
-      ${download(`Download ${ownFileName(lab)}`, ownFileName(lab), () => bench.text(name))}${restoreButton(bench, name, 'Back to the starter')}</div>
+      ${download(`Download ${ownFileName(lab)}`, ownFileName(lab), () => bench.draft(name).text)}${restoreButton(bench, name, 'Back to the starter')}</div>
+    ${earlierVersions(bench.draft(name))}
     <div class="said" role="status">${verdict(lab, bench, name)}</div>
     ${printedLines(bench.output)}
     <details class="fields" open><summary>${subject} has</summary>
@@ -57,23 +57,24 @@ function algorithmPanel(lab: LabSession, bench: Workbench, name: FunctionName): 
 }
 
 const scenarioPanel = (lab: LabSession, bench: Workbench): TemplateResult =>
-  html`<div class="tools">${download('Download this text', bench.original.name, () => bench.text('scenario'))}${restoreButton(bench, 'scenario', 'Back to the original')}</div>
+  html`<div class="tools">${download('Download this text', bench.original.name, () => bench.draft('scenario').text)}${restoreButton(bench, 'scenario', 'Back to the original')}</div>
+    ${earlierVersions(bench.draft('scenario'))}
     <div class="said" role="status">${bench.scenarioProblems.slice(0, PROBLEMS_MAX).map((problem) => problemLine(bench, problem))}</div>
     <p class="hint">A change runs the comparison again. Ctrl-Space lists the keys and values that fit at the cursor, with their meaning.
     ${lab.spec.own ? nothing : 'To write an algorithm, let compare.vary list values for the balancer, autoscaler or policy of a service.'}</p>`;
 
 /** The editor loads after the first results, so that it does not delay them. Until then its text stands in its place. */
-export function workbenchView(lab: LabSession, bench: Workbench): TemplateResult | typeof nothing {
-  if (!bench.hasEditor) return nothing;
-  if (!bench.isOpen)
-    return html`<div class="workbench"><button id="edit-scenario" @click=${() => bench.turnTo('scenario')}>Edit the scenario</button></div>`;
+export function workbenchView(lab: LabSession, bench: Workbench): TemplateResult {
+  if (!bench.isOpen) {
+    const edit = html`<button id="edit-scenario" @click=${() => bench.turnTo('scenario')}>Edit the scenario</button>`;
+    return html`<div class="workbench">${bench.hasEditor ? edit : nothing}${earlierVersions(bench.draft('scenario'))}</div>`;
+  }
   const { tab } = bench;
   const tabs: readonly Tab[] = lab.spec.own ? [lab.spec.own.functionName, 'scenario'] : ['scenario'];
   const editor = lab.results !== undefined || !lab.isBusy ? bench.editor() : undefined;
   const button = (one: Tab): TemplateResult =>
     html`<button role="tab" id="edit-${one}" aria-controls="workbench" aria-selected=${one === tab} @click=${() => bench.turnTo(one)}>${one === 'scenario' ? 'Scenario' : STARTERS[one].tab}</button>`;
   return html`<div class="workbench"><div class="tabs" role="tablist">${tabs.map(button)}</div>
-    <div id="workbench" role="tabpanel" aria-labelledby="edit-${tab}">${editor?.element ?? html`<pre class="waiting">${bench.text(tab)}</pre>`}
-      ${tab === 'scenario' ? scenarioPanel(lab, bench) : algorithmPanel(lab, bench, tab)}
-      ${bench.isStored ? nothing : NOT_STORED}</div></div>`;
+    <div id="workbench" role="tabpanel" aria-labelledby="edit-${tab}">${editor?.element ?? html`<pre class="waiting">${bench.draft(tab).text}</pre>`}
+      ${tab === 'scenario' ? scenarioPanel(lab, bench) : algorithmPanel(lab, bench, tab)}</div></div>`;
 }

@@ -1,16 +1,20 @@
 /** The two texts that the reader of a lab writes: the scenario, which runs as it is typed, and an algorithm, which runs on request. */
 import type { FunctionName } from '../../../algorithms/one-function/one-function.ts';
+import type { Draft } from '../../drafts/draft.ts';
 import type { Scene } from '../../embedded-data.ts';
+import { carryState } from '../../lab/carry-state.ts';
 import type { Suggestions } from '../../lab/complete-scenario.ts';
-import { haveSameChoices, initialState, type LabState, SKIPPED } from '../../lab/lab-state.ts';
+import { readEditedState } from '../../lab/edited-link.ts';
+import { type LabState, SKIPPED } from '../../lab/lab-state.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
 import { STARTERS } from '../../lab/starters.ts';
+import { createDraftEditor } from '../drafts/draft-editor.ts';
+import { labDraft, versionStore } from '../drafts/page-drafts.ts';
 import type { Editor, EditorOptions } from '../editor/editor-contract.ts';
 import { loadEditor } from '../editor/load-editor.ts';
 import { type Engine, ignoreClosed, startEngine } from '../engine-client.ts';
 import { startGuardedEngine } from './guarded-engine.ts';
 import type { LabSession } from './lab-session.ts';
-import { readWork, type SavedWork, saveWork } from './saved-work.ts';
 
 /** The pause in typing after which the scenario is read. */
 const PAUSE_MS = 500;
@@ -33,14 +37,18 @@ export class Workbench {
   output: string[] = [];
   /** The code that was last run. */
   ranCode: string | undefined;
-  isStored = true;
   private wantsScenario = false;
-  private work: SavedWork;
+  /** The scenario that was read last, or is about to be. */
+  private scenarioText: string;
+  /** The parts of the lab's address, until the stored scenario has been read. */
+  private link: URLSearchParams | undefined;
+  private readonly unsubscribe: () => void;
   /** Why the code was not even started. */
   private refusal: TextProblem | undefined;
   private readonly editors = new Map<Tab, Editor>();
   private markedFailure: TextProblem | undefined;
   private isLoading = false;
+  private isClosed = false;
   private pause: ReturnType<typeof setTimeout> | undefined;
   /** Reads and completes texts, so that typing never waits for a run. */
   private assistant: Engine | undefined;
@@ -48,14 +56,23 @@ export class Workbench {
   private readonly scripts: PageScripts;
   private readonly changed: () => void;
 
-  constructor(lab: LabSession, scripts: PageScripts, changed: () => void) {
+  constructor(lab: LabSession, link: URLSearchParams, scripts: PageScripts, changed: () => void) {
     this.lab = lab;
     this.original = lab.scene;
     this.scripts = scripts;
     this.changed = changed;
-    this.work = readWork(lab.scene);
-    this.wantsScenario = lab.spec.own === undefined && this.isEdited('scenario');
-    if (this.isEdited('scenario')) this.readScenario();
+    const { text, isEdited } = this.draft('scenario');
+    this.scenarioText = text;
+    this.wantsScenario = lab.spec.own === undefined && isEdited;
+    this.unsubscribe = versionStore.subscribe(() => this.followScenario());
+    if (!isEdited) return;
+    this.link = link;
+    this.readScenario();
+  }
+
+  /** False while the lab has yet to read the scenario that was stored. */
+  get isReady(): boolean {
+    return this.link === undefined;
   }
 
   get hasEditor(): boolean {
@@ -80,18 +97,22 @@ export class Workbench {
     this.changed();
   }
 
-  text(tab: Tab): string {
-    return this.work[tab] ?? this.initialText(tab);
+  draft(tab: Tab): Draft {
+    return tab === 'scenario' ? labDraft(this.original) : labDraft(this.original, tab, STARTERS[tab].code);
   }
 
-  isEdited(tab: Tab): boolean {
-    return this.text(tab) !== this.initialText(tab);
-  }
-
+  /** Opens the tab too, because it lists the text that was replaced. */
   restore(tab: Tab): void {
-    const editor = this.editors.get(tab);
-    if (editor === undefined) this.edit(tab, this.initialText(tab));
-    else editor.setText(this.initialText(tab));
+    const draft = this.draft(tab);
+    draft.write(draft.original);
+    this.turnTo(tab);
+  }
+
+  /** The last valid scenario, including the keys that were just typed, with the settings of the controls. */
+  async controlledText(): Promise<string> {
+    await this.readScenario();
+    const { scene, spec, state } = this.lab;
+    return this.helper().ask('controlledText', scene, spec, state);
   }
 
   /** The editor of the open tab, which marks the present problems. Undefined until its script has loaded. */
@@ -108,7 +129,7 @@ export class Workbench {
 
   /** The only way in which the reader's code comes to run. */
   async run(name: FunctionName): Promise<void> {
-    const text = this.text(name);
+    const { text } = this.draft(name);
     const script = await this.helper().ask('ownScript', text, name);
     const onLog = (line: string): void => {
       this.output.push(line);
@@ -125,13 +146,11 @@ export class Workbench {
   }
 
   close(): void {
+    this.isClosed = true;
+    this.unsubscribe();
     clearTimeout(this.pause);
     this.assistant?.close();
     for (const editor of this.editors.values()) editor.close();
-  }
-
-  private initialText(tab: Tab): string {
-    return tab === 'scenario' ? this.original.text : STARTERS[tab].code;
   }
 
   private helper(): Engine {
@@ -143,25 +162,23 @@ export class Workbench {
     if (this.isLoading || this.scripts.editor === undefined) return;
     this.isLoading = true;
     const createEditor = await loadEditor(this.scripts.editor);
-    const editor = createEditor(this.editorOptions(tab));
+    if (this.isClosed) return;
+    const editor = createDraftEditor(createEditor, this.draft(tab), this.editorOptions(tab));
     if (tab === 'scenario') editor.setProblems(this.scenarioProblems);
     this.editors.set(tab, editor);
     this.isLoading = false;
     this.changed();
   }
 
-  private editorOptions(tab: Tab): EditorOptions {
-    const common = { text: this.text(tab), onChange: (text: string) => this.edit(tab, text) };
+  private editorOptions(tab: Tab): Omit<EditorOptions, 'text' | 'onChange'> {
     if (tab === 'scenario')
       return {
-        ...common,
         language: 'yaml',
         label: 'Scenario',
         onRun: () => this.readScenario(),
         complete: (before) => this.helper().ask('completeScenario', this.lab.scene, before).catch(ignoreClosed),
       };
     return {
-      ...common,
       language: 'javascript',
       label: STARTERS[tab].tab,
       onRun: () => this.run(tab).catch(ignoreClosed),
@@ -169,23 +186,23 @@ export class Workbench {
     };
   }
 
-  private edit(tab: Tab, text: string): void {
-    this.work = { ...this.work, [tab]: text };
-    this.isStored = saveWork(this.original, { [tab]: text });
-    if (tab === 'scenario') {
-      clearTimeout(this.pause);
-      this.pause = setTimeout(() => this.readScenario(), PAUSE_MS);
-    }
-    this.changed();
+  private followScenario(): void {
+    const { text } = this.draft('scenario');
+    if (text === this.scenarioText) return;
+    this.scenarioText = text;
+    clearTimeout(this.pause);
+    this.pause = setTimeout(() => this.readScenario(), PAUSE_MS);
   }
 
   private async readScenario(): Promise<void> {
     const { lab } = this;
-    const text = this.text('scenario');
+    const text = this.scenarioText;
     const read = await this.helper()
       .ask('readLab', { ...this.original, text })
       .catch(ignoreClosed);
-    if (read === undefined || text !== this.text('scenario')) return;
+    if (read === undefined || text !== this.scenarioText) return;
+    const { link } = this;
+    this.link = undefined;
     this.scenarioProblems = read.problems;
     this.editors.get('scenario')?.setProblems(read.problems);
     if (read.lab !== undefined && text !== lab.scene.text) {
@@ -196,7 +213,10 @@ export class Workbench {
         written.answer !== undefined &&
         written.answer.text === this.original.lab?.answer?.text;
       const spec = isOutdated ? { ...written, answer: undefined, claims: undefined } : written;
-      const kept: LabState = haveSameChoices(spec, lab.spec) ? lab.state : initialState(spec);
+      const kept: LabState = {
+        ...carryState(lab.state, lab.spec, spec),
+        ...(link && readEditedState(link, text, spec)),
+      };
       // A question would hide the editor in which it is being written.
       const state = { ...kept, guess: lab.state.guess ?? SKIPPED };
       lab.replace({ scene: { ...this.original, text, title, description, lab: spec }, spec, state });

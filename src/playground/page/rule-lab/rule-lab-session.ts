@@ -1,15 +1,17 @@
 /** An open protocol lab: the student's text, the search that tests it, and its outcome. The code runs only on request. */
 import { WalkthroughView } from '../../../report/browser/walkthrough/walkthrough-view.ts';
 import type { RuleVerdict } from '../../../search/protocols/lab/judge-rule.ts';
+import type { Draft } from '../../drafts/draft.ts';
 import type { Suggestions } from '../../lab/complete-scenario.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
 import type { CarriedLab } from '../../rule-lab/carried-lab.ts';
 import type { RuleQuestions, SearchProgress } from '../../rule-lab/worker.ts';
+import { createDraftEditor } from '../drafts/draft-editor.ts';
+import { labDraft } from '../drafts/page-drafts.ts';
 import type { Editor } from '../editor/editor-contract.ts';
 import { loadEditor } from '../editor/load-editor.ts';
 import { type Engine, ignoreClosed, startEngine } from '../engine-client.ts';
 import { OwnFailure, problemOf, startGuardedEngine } from '../lab/guarded-engine.ts';
-import { readWork, saveWork } from '../lab/saved-work.ts';
 import { scriptUrl, unpackScript } from '../unpack-script.ts';
 
 export type SearchState =
@@ -31,7 +33,7 @@ export interface RuleLabScripts {
 
 export class RuleLabSession {
   readonly lab: CarriedLab;
-  text: string;
+  readonly draft: Draft;
   /** The text that `search` is about. */
   ranText: string | undefined;
   search: SearchState = { state: 'idle' };
@@ -39,7 +41,6 @@ export class RuleLabSession {
   output: string[] = [];
   hintsShown = 0;
   showsProtocol = false;
-  isStored = true;
   /** Undefined until their script has loaded. */
   editors: { readonly rule: Editor; readonly sources: readonly Editor[] } | undefined;
   private engine: Engine<RuleQuestions> | undefined;
@@ -52,7 +53,7 @@ export class RuleLabSession {
   constructor(lab: CarriedLab, scripts: RuleLabScripts, changed: () => void) {
     this.lab = lab;
     this.changed = changed;
-    this.text = readWork({ ...lab, text: '' }).rule ?? lab.starter;
+    this.draft = labDraft({ ...lab, text: lab.starter }, 'rule');
     this.engineCode = unpackScript(scripts.engine).then((search) => new Blob([search, '\n', lab.script]));
     this.assistant = this.engineCode.then((code) => startEngine<RuleQuestions>(scriptUrl(code)));
     if (scripts.editor !== undefined) this.addEditors(scripts.editor);
@@ -69,7 +70,7 @@ export class RuleLabSession {
 
   /** Each search gets a new worker, so nothing is left of the rule before. */
   async run(): Promise<void> {
-    const { text } = this;
+    const { text } = this.draft;
     const engineCode = await this.engineCode;
     const script = await (await this.assistant).ask('ownScript', text).catch((error) => ({ fault: error.message }));
     if (this.isClosed) return;
@@ -97,7 +98,8 @@ export class RuleLabSession {
         const view = new WalkthroughView(judged.walkthrough);
         this.enter({ state: 'judged', judged, view });
         // The diagram, the decision and the logs need the whole window. A student who is typing stays in place.
-        if (this.text === text) view.onFirstDraw = () => document.querySelector('.rule-verdict')?.scrollIntoView();
+        if (this.draft.text === text)
+          view.onFirstDraw = () => document.querySelector('.rule-verdict')?.scrollIntoView();
       }
     } catch (error) {
       if (error instanceof OwnFailure) this.fail(error.problem);
@@ -133,22 +135,15 @@ export class RuleLabSession {
     this.changed();
   }
 
-  private edit(text: string): void {
-    this.text = text;
-    this.isStored = saveWork({ ...this.lab, text: '' }, { rule: text });
-    this.changed();
-  }
-
   private async addEditors(script: string): Promise<void> {
     const createEditor = await loadEditor(script);
+    if (this.isClosed) return;
     const onRun = (): void => void this.run();
     this.editors = {
-      rule: createEditor({
-        text: this.text,
+      rule: createDraftEditor(createEditor, this.draft, {
         language: 'javascript',
         label: 'Your rule',
         onRun,
-        onChange: (text) => this.edit(text),
         complete: async (before) => completeField(this.lab, before),
       }),
       sources: this.lab.sources.map(({ name, text }) =>

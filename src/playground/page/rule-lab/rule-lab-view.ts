@@ -2,8 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { formatCount } from '../../../core/units/format-quantity.ts';
 import { describeEffort, describeFinding, describeVerdict, NO_PROOF } from '../../../search/protocols/lab/messages.ts';
+import { earlierVersions } from '../drafts/earlier-versions.ts';
 import { download } from '../lab/download.ts';
-import { fieldList, NOT_STORED, printedLines, problemLine } from '../lab/workbench-view.ts';
+import { fieldList, printedLines, problemLine } from '../lab/workbench-view.ts';
 import type { RuleLabSession } from './rule-lab-session.ts';
 
 const FILE_NAME = 'mine.js';
@@ -67,7 +68,8 @@ function hints(session: RuleLabSession): TemplateResult {
 }
 
 function rulePanel(session: RuleLabSession): TemplateResult {
-  const { lab, search, text, ranText } = session;
+  const { lab, search, draft, ranText } = session;
+  const { text } = draft;
   const run = (): void => {
     session.run();
     // On a phone the verdict stands above the editor.
@@ -75,15 +77,15 @@ function rulePanel(session: RuleLabSession): TemplateResult {
   };
   return html`${session.editor()?.element ?? html`<pre class="waiting">${text}</pre>`}
     <div class="tools"><button class="forward" title="Ctrl-Enter" @click=${run}>Try to break it</button>
-      ${download(`Download ${FILE_NAME}`, FILE_NAME, () => session.text)}
-      <button ?disabled=${text === lab.starter} @click=${() => session.editor()?.setText(lab.starter)}>Back to the starter</button></div>
+      ${download(`Download ${FILE_NAME}`, FILE_NAME, () => draft.text)}
+      <button ?disabled=${!draft.isEdited} @click=${() => draft.write(draft.original)}>Back to the starter</button></div>
+    ${earlierVersions(draft)}
     ${search.state === 'idle' || ranText === text ? nothing : html`<p class="edited">You have changed the code since the last search.</p>`}
     ${printedLines(session.output)}${propertyList(session)}${hints(session)}
     <details class="fields" open><summary>What ${lab.rule.name} gets</summary>${fieldList(lab.fields ?? {})}
       <p>The arguments are copies. Each node has its own variables outside the function, and a crash loses them. console.log prints here.</p></details>
     <details class="fields"><summary>On the command line</summary><p>The downloaded file gets the same verdict:</p>
-      <pre>npx fivenines grade ${lab.argument} ${FILE_NAME}</pre></details>
-    ${session.isStored ? nothing : NOT_STORED}`;
+      <pre>npx fivenines grade ${lab.argument} ${FILE_NAME}</pre></details>`;
 }
 
 const protocolPanel = ({ lab, editors }: RuleLabSession): TemplateResult[] =>
