@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { Draft } from '../../src/playground/drafts/draft.ts';
+import { EditorDraft } from '../../src/playground/drafts/editor-draft.ts';
 import { EARLIER_VERSIONS_MAX } from '../../src/playground/drafts/spare-version.ts';
-import { type KeyValueStorage, type Subject, VersionStore } from '../../src/playground/drafts/version-store.ts';
+import { type DraftSubject, type KeyValueStorage, VersionStore } from '../../src/playground/drafts/version-store.ts';
 
 const ORIGINAL = '// Write your rule here.\n';
 const WORK = 'export const grantVote = (me, request) => request.term > me.term;\n';
@@ -28,12 +28,16 @@ class MemoryStorage implements KeyValueStorage {
 }
 
 /** As a new tab or a reload opens it. */
-const open = (storage: MemoryStorage, subject: Partial<Subject> = {}): Draft =>
-  new Draft(new VersionStore(() => storage), { part: 'rule', name: 'a', title: 'A', of: '1', ...subject }, ORIGINAL);
-const earlier = (draft: Draft): string[] => draft.earlier.map(({ text }) => text);
+const open = (storage: MemoryStorage, subject: Partial<DraftSubject> = {}): EditorDraft =>
+  new EditorDraft(
+    new VersionStore(() => storage),
+    { part: 'rule', name: 'a', title: 'A', of: '1', ...subject },
+    ORIGINAL,
+  );
+const earlier = (draft: EditorDraft): string[] => draft.earlier.map(({ text }) => text);
 
-function type(draft: Draft, keys: string): void {
-  for (const key of keys) draft.write(key === '\b' ? draft.text.slice(0, -1) : draft.text + key);
+function type(draft: EditorDraft, keys: string): void {
+  for (const key of keys) draft.type(key === '\b' ? draft.text.slice(0, -1) : draft.text + key);
 }
 
 describe('a draft', () => {
@@ -43,11 +47,12 @@ describe('a draft', () => {
     expect([open(storage).text, storage.length]).toEqual([`${ORIGINAL}return true;`, 1]);
   });
 
-  it.each<[string, (draft: Draft) => void]>([
-    ['the original', (draft) => draft.write(ORIGINAL)],
-    ['one key', (draft) => draft.write('x')],
-    ['nothing', (draft) => draft.write('')],
-    ['a pasted text', (draft) => draft.write(draft.text + WORK)],
+  it.each<[string, (draft: EditorDraft) => void]>([
+    ['the original', (draft) => draft.replace(ORIGINAL)],
+    ['one key', (draft) => draft.type('x')],
+    ['nothing', (draft) => draft.type('')],
+    ['a pasted text', (draft) => draft.type(draft.text + WORK)],
+    ['a version that is one key away', (draft) => draft.replace(draft.text.slice(0, -1))],
     ['holding Backspace', (draft) => type(draft, `${'\b'.repeat(WORK.length)}other`)],
   ])('keeps a typed text that is replaced by %s', (_, replace) => {
     const storage = new MemoryStorage();
@@ -56,6 +61,14 @@ describe('a draft', () => {
     replace(draft);
     expect(open(storage).text).toBe(draft.text);
     expect(earlier(open(storage))).toContain(ORIGINAL + WORK);
+  });
+
+  it('keeps a single key that is undone, and no version for the first key over a selection', () => {
+    const draft = open(new MemoryStorage());
+    type(draft, '7\b');
+    draft.type('a');
+    type(draft, 'bc');
+    expect(earlier(draft)).toEqual([`${ORIGINAL}7`]);
   });
 
   it('follows another tab, and keeps its text if it has missed it', () => {
@@ -73,12 +86,12 @@ describe('a draft', () => {
 
   it('removes trivial versions before real work, and never the text of another page', () => {
     const storage = new MemoryStorage();
-    open(storage, { of: 'other' }).write('x');
+    open(storage, { of: 'other' }).replace('x');
     const draft = open(storage);
-    draft.write(WORK);
+    draft.replace(WORK);
     for (let i = 0; i < 2 * EARLIER_VERSIONS_MAX; i++) {
-      draft.write(ORIGINAL);
-      draft.write(`${ORIGINAL.repeat(9)}${i}`);
+      draft.replace(ORIGINAL);
+      draft.replace(`${ORIGINAL.repeat(9)}${i}`);
     }
     expect(storage.length).toBe(EARLIER_VERSIONS_MAX + 2);
     expect(earlier(open(storage))).toContain(WORK);
@@ -87,7 +100,7 @@ describe('a draft', () => {
 
   it('opens code for a changed original, and offers a scenario as an earlier version', () => {
     const storage = new MemoryStorage();
-    for (const part of ['rule', 'scenario']) open(storage, { part }).write(WORK);
+    for (const part of ['rule', 'scenario']) open(storage, { part }).replace(WORK);
     expect(open(storage, { of: '2' }).text).toBe(WORK);
     for (const subject of [{ part: 'scenario' }, { title: 'B' }, { name: 'b' }]) {
       const draft = open(storage, { ...subject, of: '2' });
@@ -95,18 +108,18 @@ describe('a draft', () => {
     }
   });
 
-  it.each<[string, (storage: MemoryStorage, draft: Draft) => void]>([
+  it.each<[string, (storage: MemoryStorage, draft: EditorDraft) => void]>([
     [
       'full',
       (storage, draft) => {
         storage.isFull = true;
-        draft.write(WORK);
+        draft.replace(WORK);
       },
     ],
     [
       'cleared',
       (storage, draft) => {
-        draft.write(WORK);
+        draft.replace(WORK);
         storage.items.clear();
       },
     ],
@@ -117,7 +130,7 @@ describe('a draft', () => {
     draft.store.refresh();
     expect([draft.text, draft.store.isStored]).toEqual([WORK, false]);
     storage.isFull = false;
-    draft.write('x');
+    draft.replace('x');
     expect([earlier(open(storage)), draft.store.isStored]).toEqual([[WORK], true]);
   });
 
@@ -129,7 +142,7 @@ describe('a draft', () => {
       storage.setItem(`fivenines/draft/1/${damaged}`, damaged);
     const drafts = ['pick', 'scale', 'evict', 'rule', 'scenario'].map((part) => open(storage, { part, title: 'A/B' }));
     expect(drafts.map(({ text }) => text).join('')).toBe('psery');
-    drafts[0].write(ORIGINAL);
+    drafts[0].replace(ORIGINAL);
     expect([drafts[0].text, earlier(drafts[0])]).toEqual([ORIGINAL, ['p']]);
     expect(storage.getItem('fivenines/lab/a/A/B')).toBe(released);
   });

@@ -1,9 +1,9 @@
 /** Reads the work that pages up to release 0.9.0 have stored: all texts of a lab under the key `fivenines/lab/NAME/TITLE`. */
-import type { Version } from './version-store.ts';
+import type { DraftVersion } from './version-store.ts';
 
 const PARTS = ['pick', 'scale', 'evict', 'rule', 'scenario'];
 
-export function readReleasedWork(key: string, saved: Readonly<Record<string, unknown>>): Version[] {
+export function readReleasedWork(key: string, saved: Readonly<Record<string, unknown>>): DraftVersion[] {
   const [, name, title] = /^fivenines\/lab\/([^/]*)\/(.*)$/s.exec(key) ?? [];
   if (name === undefined || saved.format !== 1) return [];
   return PARTS.flatMap((part) => {

@@ -1,6 +1,6 @@
 /** Bounds the history of an editor. A version's worth is the text that only it has, so many small changes cannot push out real work. */
 import { changeBetween } from '../text-change.ts';
-import { isRemovable, type Version } from './version-store.ts';
+import { type DraftVersion, isRemovable } from './version-store.ts';
 
 /** With texts of 2 kB, 50 editors with full histories fit into the 5 MB that browsers allow. */
 export const EARLIER_VERSIONS_MAX = 50;
@@ -12,7 +12,7 @@ export function charactersLost(before: string, after: string): number {
 }
 
 /** The version to remove, if there are too many. `versions`: the newest first. The current text of an original is never spare. */
-export function spareVersion(versions: readonly Version[]): Version | undefined {
+export function spareVersion(versions: readonly DraftVersion[]): DraftVersion | undefined {
   const earlier = versions.filter(
     (version) => isRemovable(version) && version !== versions.find(({ of }) => of === version.of),
   );

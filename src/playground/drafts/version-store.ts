@@ -7,7 +7,7 @@ import { readReleasedWork } from './released-work.ts';
 const PREFIX = 'fivenines/draft/1/';
 
 /** Says which editor a text belongs to. */
-export interface Subject {
+export interface DraftSubject {
   /** `scenario`, `rule`, or the name of an algorithm's function. */
   readonly part: string;
   /** The file name and the title of the lab or scene. */
@@ -17,7 +17,7 @@ export interface Subject {
   readonly of: string;
 }
 
-export interface Version extends Subject {
+export interface DraftVersion extends DraftSubject {
   readonly key: string;
   /** Milliseconds since 1970; 0 if unknown. */
   readonly time: number;
@@ -34,7 +34,7 @@ export interface KeyValueStorage {
   removeItem(key: string): void;
 }
 
-function readVersion(key: string, json: string): Version[] {
+function readVersion(key: string, json: string): DraftVersion[] {
   try {
     const saved = JSON.parse(json);
     if (!key.startsWith(PREFIX)) return readReleasedWork(key, saved);
@@ -48,13 +48,13 @@ function readVersion(key: string, json: string): Version[] {
 export const newKey = (): string => PREFIX + crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 /** Release 0.9.0 keeps several texts under one key, and its pages may still be in use. */
-export const isRemovable = ({ key }: Version): boolean => key.startsWith(PREFIX);
+export const isRemovable = ({ key }: DraftVersion): boolean => key.startsWith(PREFIX);
 
 export class VersionStore {
   /** The newest first. */
-  versions: readonly Version[] = [];
+  versions: readonly DraftVersion[] = [];
   /** The versions that the storage has refused, by key. They last as long as the page. */
-  private readonly unsaved = new Map<string, Version>();
+  private readonly unsaved = new Map<string, DraftVersion>();
   private readonly listeners = new Set<() => void>();
   private readonly storage: () => KeyValueStorage;
 
@@ -76,14 +76,14 @@ export class VersionStore {
   }
 
   /** Adds versions, or replaces those with the same keys. */
-  save(...versions: readonly Version[]): void {
+  save(...versions: readonly DraftVersion[]): void {
     for (const version of versions) this.unsaved.set(version.key, version);
     this.flush();
     const others = this.versions.filter(({ key }) => versions.every((version) => version.key !== key));
     this.publish([...versions, ...others]);
   }
 
-  remove({ key }: Version): void {
+  remove({ key }: DraftVersion): void {
     this.unsaved.delete(key);
     try {
       this.storage().removeItem(key);
@@ -105,7 +105,7 @@ export class VersionStore {
     this.publish([...this.unsaved.values(), ...stored]);
   }
 
-  private read(): Version[] {
+  private read(): DraftVersion[] {
     try {
       const storage = this.storage();
       const keys = Array.from({ length: storage.length }, (_, index) => storage.key(index) ?? '');
@@ -126,7 +126,7 @@ export class VersionStore {
     }
   }
 
-  private publish(versions: Version[]): void {
+  private publish(versions: DraftVersion[]): void {
     this.versions = versions.sort((a, b) => b.time - a.time || (a.key < b.key ? 1 : -1));
     for (const listener of this.listeners) listener();
   }

@@ -29,8 +29,8 @@ async function forkEdit(show: Show): Promise<boolean> {
   const { text } = draft;
   if (!(await fork(show, text, { words: 'edited by hand' }))) return false;
   // The student may have typed on meanwhile.
-  show.draft().write(draft.text);
-  draft.write(draft.original);
+  show.draft().replace(draft.text);
+  draft.replace(draft.original);
   return true;
 }
 

@@ -141,8 +141,8 @@ function carryEdit(): void {
   if (draft.isEdited && draft.text !== text)
     nextNotice =
       'The lab now has the scenario of the run. Its previous text is under “Earlier versions” of the scenario.';
-  draft.write(text);
-  inRun.write(inRun.original);
+  draft.replace(text);
+  inRun.replace(inRun.original);
 }
 
 function playVariant(text: string): Promise<void> {
@@ -227,8 +227,7 @@ function panels(): TemplateResult {
   };
   const unrun = html`<p class="open unrun">Your changed text has not been run yet. An action runs it first.</p>`;
   return html`<section class="panels"><div class="tabs" role="tablist">${tab('story', 'What happens')}${tab('scenario', 'Its scenario')}</div>
-    <div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show)}</div>
-    ${show.draft().isEdited ? unrun : nothing}</section>`;
+    ${show.draft().isEdited ? unrun : nothing}<div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show)}</div></section>`;
 }
 
 function leave(event: Event): void {

@@ -42,9 +42,9 @@ export function scenario(show: Show): TemplateResult {
   return html`<div class="scenario">
     ${(isEdited ? show.problems : []).map(({ line, message, expected }) => html`<p class="bad">line ${line}: ${message}${expected === undefined ? '' : `; expected ${expected}`}</p>`)}
     <div class="paper"><svg class="marks" aria-hidden="true" height=${text.split('\n').length * LINE}>${own.map((i) => svg`<rect width="100%" y=${i * LINE} height=${LINE}></rect>`)}</svg>
-    <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => draft.write((event.target as HTMLTextAreaElement).value)}></textarea></div>
+    <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => draft.type((event.target as HTMLTextAreaElement).value)}></textarea></div>
     <p class="actions"><button class="action" ?disabled=${!isEdited} @click=${() => runEdit(show)}>Run the changed text</button><button class="action" @click=${save}>Save</button>
-      <button class="action" ?disabled=${!isEdited} @click=${() => draft.write(draft.original)}>Discard the change</button></p>
+      <button class="action" ?disabled=${!isEdited} @click=${() => draft.replace(draft.original)}>Discard the change</button></p>
     ${earlierVersions(draft)}
     <p class="quiet">This scenario includes all your actions. Save it to repeat the run on the command line: <code>fivenines run FILE --seed ${opened.seed} --runs 1 --no-skip</code></p></div>`;
 }

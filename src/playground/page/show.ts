@@ -2,7 +2,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
 import { advancePlayback } from '../advance-playback.ts';
-import type { Draft } from '../drafts/draft.ts';
+import type { EditorDraft } from '../drafts/editor-draft.ts';
 import type { Scene } from '../embedded-data.ts';
 import type { OverviewLine } from '../engine/run-overview.ts';
 import { type Frame, frameAt, type Moment } from '../frame-at.ts';
@@ -85,7 +85,7 @@ export class Show {
   }
 
   /** The text that the editor shows for a branch. */
-  draft(branch: Branch = this.current!): Draft {
+  draft(branch: Branch = this.current!): EditorDraft {
     return branchDraft(this.scene!, branch.script.text);
   }
 

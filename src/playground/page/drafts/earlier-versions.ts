@@ -1,7 +1,7 @@
 /** What stands below every editor: the list from which the student gets an earlier text back, and a warning if nothing is stored. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import type { Draft, EarlierVersion } from '../../drafts/draft.ts';
+import type { EarlierVersion, EditorDraft } from '../../drafts/editor-draft.ts';
 import { changeBetween } from '../../text-change.ts';
 import { onSingleClick } from '../single-click.ts';
 
@@ -14,17 +14,17 @@ function differingLine(text: string, other: string): string {
   return (lines || text.trim()).split('\n')[0];
 }
 
-function entry(draft: Draft, { text, time }: EarlierVersion): TemplateResult {
+function entry(draft: EditorDraft, { text, time }: EarlierVersion): TemplateResult {
   const when = time === 0 ? 'Undated' : new Date(time).toLocaleString([], { dateStyle: 'short', timeStyle: 'short' });
   return html`<li><details><summary>${when} <code>${differingLine(text, draft.text)}</code></summary><pre>${text}</pre></details>
-    <button @click=${onSingleClick(() => draft.write(text))}>Restore</button></li>`;
+    <button @click=${onSingleClick(() => draft.replace(text))}>Restore</button></li>`;
 }
 
-function list(draft: Draft): TemplateResult | typeof nothing {
+function list(draft: EditorDraft): TemplateResult | typeof nothing {
   const { earlier } = draft;
   if (earlier.length === 0) return nothing;
   return html`<details class="versions"><summary>Earlier versions (${earlier.length})</summary><ul>${earlier.map((version) => entry(draft, version))}</ul></details>`;
 }
 
-export const earlierVersions = (draft: Draft): TemplateResult =>
+export const earlierVersions = (draft: EditorDraft): TemplateResult =>
   html`${draft.store.isStored ? nothing : NOT_STORED}${guard([draft, draft.store.versions], () => list(draft))}`;

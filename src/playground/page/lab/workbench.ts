@@ -1,6 +1,6 @@
 /** The two texts that the reader of a lab writes: the scenario, which runs as it is typed, and an algorithm, which runs on request. */
 import type { FunctionName } from '../../../algorithms/one-function/one-function.ts';
-import type { Draft } from '../../drafts/draft.ts';
+import type { EditorDraft } from '../../drafts/editor-draft.ts';
 import type { Scene } from '../../embedded-data.ts';
 import { carryState } from '../../lab/carry-state.ts';
 import type { Suggestions } from '../../lab/complete-scenario.ts';
@@ -97,14 +97,14 @@ export class Workbench {
     this.changed();
   }
 
-  draft(tab: Tab): Draft {
+  draft(tab: Tab): EditorDraft {
     return tab === 'scenario' ? labDraft(this.original) : labDraft(this.original, tab, STARTERS[tab].code);
   }
 
   /** Opens the tab too, because it lists the text that was replaced. */
   restore(tab: Tab): void {
     const draft = this.draft(tab);
-    draft.write(draft.original);
+    draft.replace(draft.original);
     this.turnTo(tab);
   }
 

@@ -1,7 +1,7 @@
 /** An open protocol lab: the student's text, the search that tests it, and its outcome. The code runs only on request. */
 import { WalkthroughView } from '../../../report/browser/walkthrough/walkthrough-view.ts';
 import type { RuleVerdict } from '../../../search/protocols/lab/judge-rule.ts';
-import type { Draft } from '../../drafts/draft.ts';
+import type { EditorDraft } from '../../drafts/editor-draft.ts';
 import type { Suggestions } from '../../lab/complete-scenario.ts';
 import type { TextProblem } from '../../lab/read-lab.ts';
 import type { CarriedLab } from '../../rule-lab/carried-lab.ts';
@@ -33,7 +33,7 @@ export interface RuleLabScripts {
 
 export class RuleLabSession {
   readonly lab: CarriedLab;
-  readonly draft: Draft;
+  readonly draft: EditorDraft;
   /** The text that `search` is about. */
   ranText: string | undefined;
   search: SearchState = { state: 'idle' };

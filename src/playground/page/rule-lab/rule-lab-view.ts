@@ -78,7 +78,7 @@ function rulePanel(session: RuleLabSession): TemplateResult {
   return html`${session.editor()?.element ?? html`<pre class="waiting">${text}</pre>`}
     <div class="tools"><button class="forward" title="Ctrl-Enter" @click=${run}>Try to break it</button>
       ${download(`Download ${FILE_NAME}`, FILE_NAME, () => draft.text)}
-      <button ?disabled=${!draft.isEdited} @click=${() => draft.write(draft.original)}>Back to the starter</button></div>
+      <button ?disabled=${!draft.isEdited} @click=${() => draft.replace(draft.original)}>Back to the starter</button></div>
     ${earlierVersions(draft)}
     ${search.state === 'idle' || ranText === text ? nothing : html`<p class="edited">You have changed the code since the last search.</p>`}
     ${printedLines(session.output)}${propertyList(session)}${hints(session)}

@@ -1,10 +1,10 @@
 /**
- * The text of one editor, with its earlier versions. Editors keep no text of their own, and `write` is the only way to change it.
+ * The text of one editor, with its earlier versions. Editors keep no text of their own, and change it only through `type` and `replace`.
  * The text is the newest version in the store, so all tabs agree on it. Stored code is only shown: it runs when the student runs it.
  */
 import { changeBetween } from '../text-change.ts';
 import { charactersLost, spareVersion } from './spare-version.ts';
-import { newKey, type Subject, type Version, type VersionStore } from './version-store.ts';
+import { type DraftSubject, type DraftVersion, newKey, type VersionStore } from './version-store.ts';
 
 /** Backspace deletes a pair of brackets at once. */
 const KEY_DELETES_MAX = 2;
@@ -13,21 +13,16 @@ const KEY_INSERTS_MAX = 20;
 /** Erasing more characters in a row is no longer the correction of a typo. */
 const TYPO_LENGTH_MAX = 8;
 
-export type EarlierVersion = Version & { readonly text: string };
+export type EarlierVersion = DraftVersion & { readonly text: string };
 
-function isKeystroke(before: string, after: string): boolean {
-  const [from, to, inserted] = changeBetween(before, after);
-  return to - from <= KEY_DELETES_MAX && inserted.length <= KEY_INSERTS_MAX;
-}
-
-export class Draft {
+export class EditorDraft {
   readonly original: string;
   readonly store: VersionStore;
-  private readonly subject: Subject;
+  private readonly subject: DraftSubject;
   /** The version that keystrokes in this tab extend, and its text before the current run of erasing keys. */
   private typing: { readonly key: string; readonly unerased: string } | undefined;
 
-  constructor(store: VersionStore, subject: Subject, original: string) {
+  constructor(store: VersionStore, subject: DraftSubject, original: string) {
     this.store = store;
     this.subject = subject;
     this.original = original;
@@ -50,21 +45,30 @@ export class Draft {
     });
   }
 
-  /** Makes `text` the current text. The one before stays as an earlier version, unless a keystroke has only continued it. */
-  write(text: string): void {
+  /** Makes `text` the current text. The one before stays as an earlier version, however little they differ. */
+  replace(text: string): void {
+    this.typing = undefined;
+    this.type(text);
+    this.typing = undefined;
+  }
+
+  /** Takes the text of an editor after an edit. The one before stays as an earlier version, unless a keystroke has only continued it. */
+  type(text: string): void {
     const before = this.text;
     if (text === before) return;
     const { typing, subject, store } = this;
-    const continues = typing !== undefined && typing.key === this.current()?.key && isKeystroke(before, text);
+    const [from, to, inserted] = changeBetween(before, text);
+    const isOriginal = text === this.original;
+    const isTyped = inserted.length <= KEY_INSERTS_MAX && !isOriginal;
+    const isKeystroke = isTyped && to - from <= KEY_DELETES_MAX;
+    const continues = isKeystroke && typing !== undefined && typing.key === this.current()?.key;
     // The order of versions must survive a clock that is set back.
     const time = Math.max(Date.now(), (store.versions[0]?.time ?? 0) + 2);
     const key = continues ? typing.key : newKey();
     const unerased = continues && text.length < before.length ? typing.unerased : text;
     const keepsErased = charactersLost(unerased, text) > TYPO_LENGTH_MAX;
     const erased = keepsErased ? [{ ...subject, key: newKey(), time: time - 1, text: unerased }] : [];
-    const isOriginal = text === this.original;
-    // A pasted or restored text stays as it is: the next keystroke begins another version.
-    const isTyped = isKeystroke(before, text) && !isOriginal;
+    // A pasted text stays as it is: the next keystroke begins another version.
     this.typing = isTyped ? { key, unerased: keepsErased ? '' : unerased } : undefined;
     store.save(...erased, { ...subject, key, time, text: isOriginal ? undefined : text });
     // A version that is not stored must not make a stored one spare.
@@ -74,14 +78,14 @@ export class Draft {
   }
 
   /** Code outlives a new version of the lab's file. An edit of a scenario belongs to one original. */
-  private current(): Version | undefined {
+  private current(): DraftVersion | undefined {
     const { part, name, title, of } = this.subject;
     const related = this.related();
-    const isSameLab = (version: Version): boolean => version.name === name && version.title === title;
+    const isSameLab = (version: DraftVersion): boolean => version.name === name && version.title === title;
     return related.find((version) => version.of === of) ?? (part === 'scenario' ? undefined : related.find(isSameLab));
   }
 
-  private related(): Version[] {
+  private related(): DraftVersion[] {
     const { part, name, title } = this.subject;
     return this.store.versions.filter((each) => each.part === part && (each.name === name || each.title === title));
   }
