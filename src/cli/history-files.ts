@@ -2,6 +2,7 @@
 
 import { last } from '../host/commands/parts/options.ts';
 import { explain } from '../host/files/input.ts';
+import { hidePaths } from '../host/files/output/hide-paths.ts';
 import type { RefusedHistory } from '../host/files/read-history.ts';
 import { writeFileWhole } from '../host/files/write-file.ts';
 import { colorWanted } from '../host/process/line-aside.ts';
@@ -20,7 +21,7 @@ export function pageFileOf(args: {
 
 export function writePage(file: string, page: string): void {
   try {
-    writeFileWhole(file, page);
+    writeFileWhole(file, hidePaths(page));
   } catch (error) {
     throw new UsageError(`cannot write to ${file}: ${explain(error)}`);
   }

@@ -39,7 +39,7 @@ import {
   type ExploreOptionValues,
   readExploreOptions,
 } from '../explore/explore-arguments.ts';
-import { exploreReplay } from '../explore/replay-command.ts';
+import { exploreReplayCommand } from '../explore/replay-command.ts';
 import { interruptSignal } from '../interrupt.ts';
 import { createStatusLine } from '../terminal.ts';
 
@@ -174,7 +174,7 @@ async function report(
 ): Promise<void> {
   const version = packageVersion();
   const text = describeExploration(exploration);
-  const replayOf = exploreReplay(args);
+  const replayOf = (transcript: string): string => exploreReplayCommand(args, transcript);
   const files =
     exploration.verdict === 'broken'
       ? await writeCounterexample(folder, {

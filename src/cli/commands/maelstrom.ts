@@ -8,7 +8,7 @@ import { EXIT, explainFailure } from '../../host/commands/parts/exit.ts';
 import { last, wholeNumber } from '../../host/commands/parts/options.ts';
 import { holdResultFolders, resultFiles, usualFolder } from '../../host/commands/parts/result-folders.ts';
 import { OutputFolder } from '../../host/files/output/output-folder.ts';
-import { wordsWithout } from '../../host/process/command-text.ts';
+import { commandText, wordsWithout } from '../../host/process/command-text.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import { isGo, loadExecutable } from '../../programs/load-executable.ts';
 import { ProgramError } from '../../programs/messages.ts';
@@ -84,7 +84,7 @@ export const maelstromCommand: CommandModule<object, MaelstromArguments> = {
         ...tests,
         options,
         isInterrupted: signal.aborted,
-        words: [...words, '--seed', String(tests.shown.seed)],
+        command: commandText([...words, '--seed', String(tests.shown.seed)]),
       };
       await writeReport(report, folder);
       process.stderr.write(logText(tests.recorded, flags));

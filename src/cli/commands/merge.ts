@@ -10,7 +10,7 @@ import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
 import { flag, last, severalWords } from '../../host/commands/parts/options.ts';
 import { setAsideAfterRefusal } from '../../host/commands/parts/result-folders.ts';
 import type { Merging } from '../../host/commands/parts/sharding.ts';
-import { portableCommand } from '../../host/process/command-text.ts';
+import { commandText } from '../../host/process/command-text.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import { loadCommands } from '../load-commands.ts';
 
@@ -38,10 +38,7 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
     try {
       if (problems.length > 0) throw new UsageError(problems.join('\n'));
       const { command, words, args } = shards[0].note;
-      const merging: Merging = {
-        shards,
-        command: portableCommand([...words, ...(to === undefined ? [] : ['--out', to])]),
-      };
+      const merging: Merging = { shards, command: commandText([...words, ...(to === undefined ? [] : ['--out', to])]) };
       const [call] = await loadCommands([command]);
       await call.handler({ ...args, out: to, jobs, full, json, resume: true, merging } as never);
     } finally {

@@ -16,6 +16,7 @@ import type { ArgumentsOf } from '../../host/commands/parts/options.ts';
 import { choices, last, oneWord, PAGE_OPTION } from '../../host/commands/parts/options.ts';
 import { holdFolders } from '../../host/commands/parts/output-folders.ts';
 import { PLOT_OPTION, readStoredPlots } from '../../host/commands/parts/plot-option.ts';
+import { pathsIn } from '../../host/files/output/hide-paths.ts';
 import { OutputFolder, type PlannedName } from '../../host/files/output/output-folder.ts';
 import { CHART_FORMATS, type ChartFormat } from '../../host/files/write-charts.ts';
 import { drawResult, plannedDrawing } from '../../host/files/write-report.ts';
@@ -69,6 +70,7 @@ async function redraw(args: ReportArguments): Promise<string> {
     );
   }
   const folder = new OutputFolder(out, stored.file);
+  folder.inputPaths = pathsIn(argumentsOf(stored));
   const release = await holdFolders([{ folder, names }]);
   try {
     // The files of an earlier call may show another result.
@@ -81,6 +83,13 @@ async function redraw(args: ReportArguments): Promise<string> {
   } finally {
     release();
   }
+}
+
+/** The arguments of the command that stored it, as far as a page shows them. */
+function argumentsOf(stored: StoredReport): string[] {
+  const { overrides = [], plugins = [] } = ('result' in stored ? stored.result : stored.comparison).scenario;
+  const varied = 'comparison' in stored ? stored.comparison.variants.map(({ name }) => name) : [];
+  return [...overrides, ...plugins.map(({ file }) => file), ...varied];
 }
 
 interface Drawing {

@@ -59,13 +59,13 @@ function printNextSteps({ job, result, made, path }: JobReport): void {
 }
 
 /** Undefined without a loss, and for a file in which `compare` would compare what the file names. */
-function remediesCommand({ scenario, source, args, overrides }: Job, result: Result): string | undefined {
+function remediesCommand({ scenario, source, used, overrides }: Job, result: Result): string | undefined {
   if (scenario.compare !== undefined || source.name === STANDARD_INPUT || findingsOf(result).causes.length === 0)
     return undefined;
   return commandText([
     'compare',
     asPath(source.name),
     ...overrides.flatMap(([path, value]) => ['--set', `${path}=${value}`]),
-    ...args.plugin.flatMap((file) => ['--plugin', asPath(file)]),
+    ...(used ?? []).flatMap(({ file }) => ['--plugin', asPath(file)]),
   ]);
 }

@@ -22,7 +22,6 @@ import { foldersOf, holdResultFolders } from '../../host/commands/parts/result-f
 import { checkFinished, checkMerging, noteShard } from '../../host/commands/parts/sharding.ts';
 import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { codeDigests } from '../../host/plugins/plugin-files.ts';
-import { portablePath } from '../../host/process/command-text.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -32,7 +31,7 @@ import { optionsInScenario } from '../../search/protocols/registry.ts';
 import { SYSTEM_CHUNK_RUNS } from '../../search/protocols/search/search-chunk.ts';
 import { concludeSearch, type SystemReport } from '../../search/protocols/search/search-system.ts';
 import { BadSystem, type SystemDefinition } from '../../search/protocols/system.ts';
-import { exploreReplay } from '../explore/replay-command.ts';
+import { exploreReplayCommand } from '../explore/replay-command.ts';
 import { splitNames } from '../hunt-restrictions.ts';
 import { interruptSignal } from '../interrupt.ts';
 import { tellShard } from '../terminal-caller.ts';
@@ -189,11 +188,11 @@ async function printReport(
   const report = describeSystemReport(result);
   const found = result.verdict === 'broken' ? result.counterexample : undefined;
   const transcript = JSON.stringify(found?.schedule);
-  const replayOf = exploreReplay(args);
+  const replayOf = (file: string): string => exploreReplayCommand(args, file);
   const files =
     found && (await writeCounterexample(folder, { subject: systemSubject(system), transcript, report, replayOf }));
   if (found && files)
-    onFinding?.({ property: found.property, detail: found.detail, command: replayOf(files.transcript, portablePath) });
+    onFinding?.({ property: found.property, detail: found.detail, command: replayOf(files.transcript) });
   const json = `${JSON.stringify({ schema: SCHEMA, version: packageVersion(), ...result, interrupted: signal.aborted, files }, null, 2)}\n`;
   folder.write('system-hunt.json', json);
   const links = files

@@ -26,7 +26,7 @@ import { checkFinished, checkMerging, type Merging, noteShard } from '../../host
 import type { OutputFolder } from '../../host/files/output/output-folder.ts';
 import { codeDigests, type usedPlugins } from '../../host/plugins/plugin-files.ts';
 import type { Build } from '../../host/process/build.ts';
-import { portableReplay } from '../../host/process/command-text.ts';
+import { replayCommand } from '../../host/process/command-text.ts';
 import { UsageError } from '../../host/process/usage-error.ts';
 import type { DiscoveredMessages } from '../../search/hunt/discover-message-kinds.ts';
 import { CannotHunt } from '../../search/hunt/general/hunted-scenario.ts';
@@ -154,7 +154,7 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
         line: () => ticker,
         ...(runs === undefined ? {} : { wanted: runs }),
         commandOf: ({ by }) =>
-          'plan' in by ? portableReplay(writeFound(folder, by, version, args.plugin), args.plugin) : '',
+          'plan' in by ? replayCommand(writeFound(folder, by, version, args.plugin), args.plugin) : '',
       },
     );
   const gathered = campaign && (await followed(campaign, collectChunks(how, campaign)));
@@ -184,7 +184,7 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
       detail,
       run: `run ${run}`,
       count: hunted.failures[property],
-      command: portableReplay(file, args.plugin),
+      command: replayCommand(file, args.plugin),
     })),
   );
   await campaign?.page.end(hunted.interrupted ? 'interrupted' : 'finished');

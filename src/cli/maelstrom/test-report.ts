@@ -5,7 +5,6 @@ import { type Micros, toSeconds } from '../../core/time.ts';
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { checkIsolation } from '../../engine/verify/isolation/check-isolation.ts';
 import type { OutputFolder } from '../../host/files/output/output-folder.ts';
-import { commandText, portableCommand } from '../../host/process/command-text.ts';
 import { packageVersion } from '../../host/process/package-version.ts';
 import { formatCount } from '../../report/format.ts';
 import { html, numbers, renderTable } from '../../report/html/html.ts';
@@ -26,8 +25,8 @@ export interface TestReport {
   /** The failed seed, or else the first. */
   readonly shown: TestResult;
   readonly recorded: RecordedTest;
-  /** The arguments of the command that runs the shown seed. */
-  readonly words: readonly string[];
+  /** The command that runs the shown seed. */
+  readonly command: string;
   readonly isInterrupted: boolean;
 }
 
@@ -83,7 +82,7 @@ export const foundText = (seed: number, { property, detail }: NonNullable<TestRe
   visible(`Seed ${seed} fails with ${property}: ${detail.split('\n')[0]}\nShrinking it; Ctrl-C stops that.\n`);
 
 export function summaryText(report: TestReport, folder: string): string {
-  const { options, shown, recorded, words } = report;
+  const { options, shown, recorded, command } = report;
   const rows = tableRows(shown);
   const table =
     rows.length === 0 ? [] : align([['', ...COLUMNS], ...rows], ['left', ...COLUMNS.map(() => 'right' as const)]);
@@ -97,7 +96,7 @@ export function summaryText(report: TestReport, folder: string): string {
   if (recorded.failure !== undefined) {
     const steps = recorded.steps.length > STEPS_MAX ? [] : recorded.steps;
     lines.push(`${shrunkSentence(recorded)}:`, ...steps.map(({ time, text }) => `${timeText(time)}  ${text}`));
-    lines.push('', recorded.failure.detail, '', `Replay: ${commandText(words)}`);
+    lines.push('', recorded.failure.detail, '', `Replay: ${command}`);
   }
   return visible(`${[...lines, `Report: ${join(folder, 'index.html')}`].join('\n')}\n`);
 }
@@ -127,7 +126,7 @@ export function resultsJson({ options: { workload }, results, isInterrupted }: T
 }
 
 export async function writeReport(report: TestReport, folder: OutputFolder): Promise<void> {
-  const { options, shown, recorded, words } = report;
+  const { options, shown, recorded, command } = report;
   const { diagram, failure, operations, log } = recorded;
   const history = WORKLOADS[options.workload].history?.(operations);
   const rows = tableRows(shown);
@@ -138,7 +137,7 @@ ${diagram.omission && html`<p class="quiet">${diagram.omission}</p>`}`;
   const detail = failure?.detail.split('\n')[0] ?? (isValid ? 'No violation was found.' : 'The test is incomplete.');
   const heading = { kind: 'a Maelstrom test', isValid, summary };
   const page = await renderSpaceTime(
-    { ...diagram, title: headline(report), detail, command: portableCommand(words) },
+    { ...diagram, title: headline(report), detail, command },
     packageVersion(),
     heading,
   );

@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { UsedPlugin } from '../../engine/measure/result.ts';
-import { portablePath } from '../process/command-text.ts';
 
 const IMPORTED = /\b(?:from|import)\s*\(?\s*(['"])(\.{1,2}\/[^'"\n]+)\1/g;
 
@@ -36,7 +35,7 @@ export function usedPlugins(files: readonly string[]): readonly UsedPlugin[] | u
     const hash = createHash('sha256');
     for (const content of moduleFiles(resolve(file)).values()) hash.update(content);
     for (const digest of bundledDigests.get(resolve(file)) ?? []) hash.update(digest);
-    return { file: portablePath(file), sha256: hash.digest('hex') };
+    return { file, sha256: hash.digest('hex') };
   });
 }
 

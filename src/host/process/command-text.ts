@@ -1,5 +1,4 @@
 /** Commands that are printed for the user to paste into a shell. */
-import { basename, isAbsolute, relative } from 'node:path';
 
 const posixWord = (word: string): string =>
   /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
@@ -24,26 +23,9 @@ export const shellWord = (word: string): string =>
 /** A call of fivenines as the user would type it. `words`: the arguments after the name of the program. */
 export const commandText = (words: readonly string[]): string => ['npx fivenines', ...words.map(shellWord)].join(' ');
 
-/** A path for a file that users pass on. An absolute one would tell their name and folders, and would be wrong on another machine. */
-export function portablePath(path: string): string {
-  if (!isAbsolute(path)) return path;
-  const below = relative('', path);
-  return /^\.\.($|[/\\])/.test(below) || isAbsolute(below) ? basename(path) : asPath(below || '.');
-}
-
-/** As `commandText`, for a page. A path is a whole word, or the value in `--out=PATH` or `key=PATH`. */
-export const portableCommand = (words: readonly string[]): string =>
-  commandText(
-    words.map((word) => (isAbsolute(word) ? portablePath(word) : word.replace(/(?<==)[^=]+$/, portablePath))),
-  );
-
 /** What replays a scenario. `plugins`: the modules that bring what it names. */
 export const replayCommand = (file: string, plugins: readonly string[]): string =>
   commandText(['run', asPath(file), ...plugins.flatMap((plugin) => ['--plugin', asPath(plugin)])]);
-
-/** As `replayCommand`, for a page or a finding. */
-export const portableReplay = (file: string, plugins: readonly string[]): string =>
-  replayCommand(portablePath(file), plugins.map(portablePath));
 
 /** Adds options to the words of a call: at its end, or before the `-args` of `go test`. */
 export function wordsWith(words: readonly string[], options: readonly string[]): string[] {

@@ -5,7 +5,6 @@ import { renderWalkthrough } from '../../../report/walkthrough/render-walkthroug
 import { claimName } from '../../files/output/claim-name.ts';
 import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { readBuilt, readLicences } from '../../files/read-built.ts';
-import { portablePath } from '../../process/command-text.ts';
 import { packageVersion } from '../../process/package-version.ts';
 import type { ExplorationSubject } from './subject.ts';
 
@@ -18,9 +17,6 @@ export interface CounterexampleFiles {
   readonly page: string;
 }
 
-/** What a reader types to replay the transcript at this path. `spell` shortens each path, for a page. */
-export type ReplayText = (transcript: string, spell?: (path: string) => string) => string;
-
 export interface CounterexampleToWrite {
   readonly subject: ExplorationSubject;
   /** The steps, as the subject replays them. */
@@ -28,7 +24,8 @@ export interface CounterexampleToWrite {
   readonly isShortest?: boolean;
   /** The report of the exploration, with the annotated trace. */
   readonly report: string;
-  readonly replayOf: ReplayText;
+  /** What a reader types to replay the transcript with this name. */
+  readonly replayOf: (transcript: string) => string;
 }
 
 const NAME_LENGTH_MAX = 80;
@@ -54,9 +51,9 @@ export async function writeCounterexample(
   });
   const path = folder.pathOf(stem);
   const files = { transcript: `${path}.${subject.extension}`, trace: `${path}.txt`, page: `${path}.html` };
-  const command = replayOf(portablePath(files.transcript), portablePath);
+  const command = replayOf(files.transcript);
   // Before the page is awaited, so that a concurrent check finds the signature.
-  folder.write(`${stem}.txt`, `${report}${signature}Replay: ${replayOf(files.transcript)}\n`);
+  folder.write(`${stem}.txt`, `${report}${signature}Replay: ${command}\n`);
   const kind = isShortest ? 'a shortest counterexample' : 'a counterexample';
   const page =
     'lanes' in picture

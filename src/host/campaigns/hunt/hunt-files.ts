@@ -17,7 +17,7 @@ import { BundleError, engineWith } from '../../files/bundle-engine.ts';
 import type { OutputFolder } from '../../files/output/output-folder.ts';
 import { freeName } from '../../files/write-file.ts';
 import { readScene, writePlayground } from '../../files/write-playground.ts';
-import { portableReplay } from '../../process/command-text.ts';
+import { replayCommand } from '../../process/command-text.ts';
 import type { FindingGroup } from './finding-groups.ts';
 import type { Hunted } from './hunt-all.ts';
 import { HANG } from './hunt-threads.ts';
@@ -92,7 +92,7 @@ export function openFindingFiles(folder: OutputFolder, options: FindingFilesOpti
     }
     written.add(name);
     const { version, plugins, run } = options;
-    const finding = { plan: group.best.plan, command: portableReplay(file, plugins), version, run };
+    const finding = { plan: group.best.plan, command: replayCommand(file, plugins), version, run };
     const yaml = printFinding(finding, { ...group.best, property: group.property });
     folder.write(name, yaml);
     // Pages that are already there show an earlier finding.
@@ -227,7 +227,7 @@ export function writeFound(
     const name = `found/${violation.property}-${run}${number === 1 ? '' : `-${number}`}.yaml`;
     if (existsSync(folder.pathOf(name)) && !folder.has(name)) continue;
     const file = folder.pathOf(name);
-    folder.write(name, printFinding({ plan, version, command: portableReplay(file, plugins) }, violation));
+    folder.write(name, printFinding({ plan, version, command: replayCommand(file, plugins) }, violation));
     return file;
   }
 }

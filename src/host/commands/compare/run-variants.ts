@@ -15,7 +15,7 @@ import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { RecordFolder, RunOfVariant } from '../../campaigns/records/record-folder.ts';
 import { isOwn, pieceOf, type Shard } from '../../campaigns/shards/shard.ts';
 import type { OutputFolder } from '../../files/output/output-folder.ts';
-import { portableCommand } from '../../process/command-text.ts';
+import { commandText } from '../../process/command-text.ts';
 import { currentBuild } from '../parts/command-line.ts';
 import type { EarlyReports } from '../parts/early-reports.ts';
 import type { ExitCode } from '../parts/exit.ts';
@@ -232,5 +232,5 @@ function commandOfRun({ args, plan }: CompareCall, variant: number, seed: number
   const values = plan.overrides[variant].map(([path, value]) => `${path}=${value}`);
   const settings = [...args.set, ...values].flatMap((value) => ['--set', value]);
   const plugins = args.plugin.flatMap((each) => ['--plugin', each]);
-  return portableCommand(['run', args.file, ...settings, ...plugins, '--seed', String(seed), '--runs', '1']);
+  return commandText(['run', args.file, ...settings, ...plugins, '--seed', String(seed), '--runs', '1']);
 }

@@ -1,14 +1,14 @@
 /** The current command line, and the version of the program. */
 import { readFileSync } from 'node:fs';
 import type { Build } from '../../process/build.ts';
-import { portableCommand, wordsWithout } from '../../process/command-text.ts';
+import { commandText, wordsWithout } from '../../process/command-text.ts';
 import { packagePlace, packageVersion } from '../../process/package-version.ts';
 
 /**
  * The command line that repeats this call. It omits `--queue`, which does not affect the result and may hold a
- * password, and it has no absolute path.
+ * password.
  */
-export const commandLine = (): string => portableCommand(wordsWithout(process.argv.slice(2), { queue: true }));
+export const commandLine = (): string => commandText(wordsWithout(process.argv.slice(2), { queue: true }));
 
 /** The build that is on disk now. An upgrade or a rebuild may have replaced the one that this process loaded. */
 export function installedBuild(): Build {

@@ -16,7 +16,7 @@ import {
 } from '../../campaigns/run/simulate-to-precision.ts';
 import { isOwn } from '../../campaigns/shards/shard.ts';
 import type { TraceOutcome } from '../../files/trace-file.ts';
-import { portableCommand, wordsWithout } from '../../process/command-text.ts';
+import { commandText, wordsWithout } from '../../process/command-text.ts';
 import { currentBuild } from '../parts/command-line.ts';
 import { reportJournaledRuns } from '../parts/journal-notices.ts';
 import { watchRunTime } from '../parts/long-run-notice.ts';
@@ -170,5 +170,5 @@ function openJournal(
 /** This call, for one of its runs. */
 const commandOfRun = (seed: number): string => {
   const options = { queue: true, seed: true, runs: true, jobs: true, out: true, resume: false };
-  return portableCommand([...wordsWithout(process.argv.slice(2), options), '--seed', String(seed), '--runs', '1']);
+  return commandText([...wordsWithout(process.argv.slice(2), options), '--seed', String(seed), '--runs', '1']);
 };

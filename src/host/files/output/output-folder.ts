@@ -22,12 +22,15 @@ import { UsageError } from '../../process/usage-error.ts';
 import { renameFile } from '../rename-file.ts';
 import { appendParts, type FileContent, freeName, makeFolder, temporaryName, writeContent } from '../write-file.ts';
 import { checksumOfFile, FileList, type ListedFile } from './file-list.ts';
+import { hidePaths } from './hide-paths.ts';
 import { messages, type Obstacle } from './messages.ts';
 import { isJournal, recogniseFiles } from './recognise-files.ts';
 
 /** A name that a command may write, or the names of its files directly in a subfolder (`.` for the folder itself). */
 export type PlannedName = string | { readonly subfolder: string; readonly files: Pick<RegExp, 'test'> };
 
+/** Pages, and the methods paragraph for a paper. */
+const PASSED_ON = /\.html$|^charts\/methods\.txt$/;
 const TEMPORARY = /\.\d+\.tmp$/;
 /** It gets the recognised files that a command replaces. No checksum tells whether the user has edited them. */
 const EARLIER_FILES = 'earlier-report';
@@ -38,6 +41,8 @@ export class OutputFolder {
   readonly path: string;
   /** The file, or the name, of the input whose output this is. */
   readonly source: string | undefined;
+  /** Paths that pages must not show, besides those of the command line. */
+  inputPaths: readonly string[] = [];
   private loaded: FileList | undefined;
   private checkLock: (() => void) | undefined;
   private earlierFiles: string | undefined;
@@ -113,7 +118,8 @@ export class OutputFolder {
 
   /** Writes the file whole or not at all. Throws a UsageError if the user has a file of that name. */
   write(name: string, content: FileContent): void {
-    this.stage(name, content);
+    const isPassedOn = typeof content === 'string' && PASSED_ON.test(name);
+    this.stage(name, isPassedOn ? hidePaths(content, [this.path, ...this.inputPaths]) : content);
     this.commit(name);
   }
 
