@@ -195,6 +195,24 @@ describe.skipIf(!hasBrowser)("a student's text", () => {
     expect(await page.locator('.edited').count()).toBe(0);
   });
 
+  it('is watched with the settings of the controls in a new tab too', async () => {
+    await visit('store');
+    await slider('replicas').fill('2');
+    await expect.poll(settings).toEqual(['7', '1 s']);
+    await visit('store', (await page.getByRole('link', { name: 'watch one run' }).getAttribute('href')) ?? '');
+    await expect.poll(() => page.locator('.machines li').count()).toBe(7);
+  });
+
+  it('has the seed that runs', async () => {
+    await visitRun();
+    await write(`${STORE}seed: 900\n`);
+    await button('Run the changed text').click();
+    await expect.poll(() => page.innerText('.moment')).toMatch(/^seed 900 /);
+    await button('another').click();
+    await expectText(`${STORE}seed: 901\n`);
+    expect(await page.innerText('.moment')).toMatch(/^seed 901 /);
+  });
+
   it('keeps the controls through an edit of one of their values, and a reload', async () => {
     await visit('store');
     await slider('timeout').fill('2');

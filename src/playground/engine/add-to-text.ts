@@ -27,6 +27,12 @@ export function addPair(text: string, path: readonly string[], pair: string): st
 export const replaceValue = (text: string, [from, to]: readonly number[], value: string): string =>
   text.slice(0, from) + value + text.slice(to);
 
+/** The text with this `seed`, or unchanged if it has no place for one. */
+export function withSeed(text: string, seed: number): string {
+  const written = parseDocument(text).get('seed', true) as Ranged;
+  return written?.range ? replaceValue(text, written.range, `${seed}`) : (addPair(text, [], `seed: ${seed}`) ?? text);
+}
+
 const withEnd = (text: string): string => (text.endsWith('\n') ? text : `${text}\n`);
 
 function intoCollection(text: string, collection: Collection, entry: string, mark: string): string | undefined {

@@ -22,6 +22,7 @@ import type { FileText, ScenarioSource } from '../../scenario/files/scenario-sou
 import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { withSeed } from './add-to-text.ts';
 import { countViolations, type ViolationCount } from './count-violations.ts';
 import { findClockAdvance } from './find-clock-advance.ts';
 import { createReplicaInspector, type ReplicaInspector } from './inspect-replica.ts';
@@ -47,6 +48,8 @@ export type Opened =
       readonly title: string;
       readonly description: string;
       readonly seed: number;
+      /** The seed of the text, which a link or `--seed` may have replaced. */
+      readonly writtenSeed: number;
       readonly layout: RunLayout;
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
@@ -58,6 +61,7 @@ export interface Questions {
   record(segment: number): TraceSegment;
   overview(events: number): RunOverview;
   edit(text: string, action: UserAction): Edited;
+  withSeed: typeof withSeed;
   /** Whether the scenario is still valid with the action in it. */
   allows(script: PlayedScenario, action: UserAction): boolean;
   /** See `countViolations`. */
@@ -128,9 +132,11 @@ const answers: Questions = {
       title: scenario.name,
       description: scenario.description,
       seed,
+      writtenSeed: scenario.seed,
       layout: { ...layoutOf(scenario).layout, ring: ringOf(scenario, seed) },
     };
   },
+  withSeed,
   record: (segment) => recorder().record(segment),
   overview: (events) => overviewBuilder().advance(events),
   edit: addAction,

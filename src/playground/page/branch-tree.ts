@@ -78,7 +78,10 @@ export class BranchTree {
     for (const branch of this.branches.splice(0)) branch.leave();
   }
 
-  /** Adds a branch; undefined if its text has problems, or the page has as many branches as a link can hold. */
+  /**
+   * Adds a branch; undefined if its text has problems, or the page has as many branches as a link can hold.
+   * It has `seed`, unless its text changes the seed of its parent's text.
+   */
   async add(
     text: string,
     seed: number,
@@ -88,7 +91,8 @@ export class BranchTree {
   ): Promise<Branch | undefined> {
     const { turn } = this;
     const script = { ...parent.script, text };
-    const opened = await recorder.ask('open', script, seed);
+    let opened = await recorder.ask('open', script, seed);
+    if (opened.ok && opened.writtenSeed !== parent.opened.writtenSeed) opened = await recorder.ask('open', script);
     const isFull = this.branches.length >= BRANCHES_MAX;
     this.problems = opened.ok ? [] : opened.problems;
     if (!opened.ok || isFull || turn !== this.turn) {

@@ -7,15 +7,24 @@ import type { Selection, Show } from './show.ts';
 const EDIT_FAILED =
   'The action was not taken, because your changed text cannot be run. Correct it, or discard the change.';
 
+const TYPED_MEANWHILE =
+  'The text that you typed during the action is in the branch before, and under “Earlier versions”.';
+
 /** Runs the text in the editor, and then `act` on the branch that has this text. An action during another one is ignored. */
 export async function runEdit(show: Show, act?: (branch: Branch) => Promise<unknown>): Promise<void> {
   if (show.current === undefined || show.isForking) return;
   show.isForking = true;
   show.playing = false;
   show.notice = '';
+  show.changed();
   try {
-    if (await forkEdit(show)) await act?.(show.current);
-    else if (act !== undefined && show.problems.length > 0) show.notice = EDIT_FAILED;
+    if (!(await forkEdit(show))) {
+      if (act !== undefined && show.problems.length > 0) show.notice = EDIT_FAILED;
+      return;
+    }
+    const draft = show.draft();
+    await act?.(show.current);
+    if (draft.isEdited && draft !== show.draft()) show.notice = TYPED_MEANWHILE;
   } finally {
     show.isForking = false;
     show.changed();
@@ -83,10 +92,12 @@ function sameIn(selection: Selection | undefined, branch: Branch, from: Branch):
   return place < 0 ? undefined : { of: 'machine', place };
 }
 
-/** Starts a branch with the same text and a new seed. */
+/** Starts a branch whose text differs only in its seed. */
 export const otherSeed = (show: Show): Promise<void> =>
   runEdit(show, async (current) => {
     const seed = Math.max(...show.branches.map(({ opened }) => opened.seed)) + 1;
-    const branch = await show.tree.add(current.script.text, seed, { words: `seed ${seed}` }, current);
+    const engine = startEngine(show.url);
+    const text = await engine.ask('withSeed', current.script.text, seed);
+    const branch = await show.tree.add(text, seed, { words: `seed ${seed}` }, current, engine);
     if (branch !== undefined) show.turnTo(branch);
   });

@@ -106,9 +106,12 @@ const zoomBy = (factor: number): void => {
 
 const notice = (): TemplateResult => html`<p class="bad notice" role="alert">${show.notice}</p>`;
 
+/** At the end of a lab's address, it leads on to the run of that lab. A link that is opened in a new tab needs it. */
+const WATCH = '&watch';
+
 function header(title: string, below: unknown): TemplateResult {
   const other = lab
-    ? html`· <a href="#scene=${scene}" @click=${watchLab}>watch one run</a>`
+    ? html`· <a href=${(address || `#lab=${scene}`) + WATCH} @click=${watchLab}>watch one run</a>`
     : html`· <a href=${labOfRun() ?? `#lab=${scene}`} @click=${carryEdit}>compare its variants</a>`;
   return html`<header><p class="eyebrow">fivenines ${version} ${hasMenu ? html`· <a href="#" @click=${leave}>all scenes</a>` : nothing}
     ${scene !== undefined && scenes[scene].lab ? other : nothing}</p><h1>${title}</h1>${below}</header>`;
@@ -117,8 +120,8 @@ function header(title: string, below: unknown): TemplateResult {
 /** The address of the lab from which the shown run was opened. The browser keeps it through a reload, Back and Forward. */
 const labOfRun = (): string | undefined => history.state?.lab;
 
-async function watchLab(event: Event): Promise<void> {
-  event.preventDefault();
+async function watchLab(event?: Event): Promise<void> {
+  event?.preventDefault();
   const { bench } = lab!;
   const text = await bench.controlledText().catch(ignoreClosed);
   if (text === undefined) return;
@@ -227,7 +230,7 @@ function panels(): TemplateResult {
   };
   const unrun = html`<p class="open unrun">Your changed text has not been run yet. An action runs it first.</p>`;
   return html`<section class="panels"><div class="tabs" role="tablist">${tab('story', 'What happens')}${tab('scenario', 'Its scenario')}</div>
-    ${show.draft().isEdited ? unrun : nothing}<div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show)}</div></section>`;
+    ${show.isForking ? html`<p class="quiet unrun" role="status">Starting a branch …</p>` : show.draft().isEdited ? unrun : nothing}<div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show)}</div></section>`;
 }
 
 function leave(event: Event): void {
@@ -328,6 +331,8 @@ async function followAddress(): Promise<void> {
   if (location.hash === address && show.current !== undefined) return;
   const turn = ++addressTurn;
   isOpening = true;
+  const isWatched = location.hash.endsWith(WATCH);
+  if (isWatched) history.replaceState(null, '', location.hash.slice(0, -WATCH.length));
   address = location.hash;
   for (const part of Object.values(lab ?? {})) (part as OpenLab[keyof OpenLab]).close();
   lab = undefined;
@@ -341,6 +346,7 @@ async function followAddress(): Promise<void> {
     if (!(parts.has('rule') && openRuleLab(parts.get('rule')))) await openStart();
   } else if (!parts.has('lab')) await openRun(turn);
   else if (!openLab(parts)) await openStart();
+  else if (isWatched) await watchLab();
   if (turn !== addressTurn) return;
   isOpening = false;
   redraw();
