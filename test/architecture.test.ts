@@ -190,6 +190,32 @@ describe('kinds of services', () => {
   });
 });
 
+describe('files', () => {
+  it('are changed only through an output folder, unless they are new, temporary, or named by the user', () => {
+    const changesFile =
+      /\b(writeFileWhole|writeContent|appendParts|renameFile|(rm|rmdir|unlink|rename|truncate|writeFile|appendFile|copyFile|cp)Sync|createWriteStream)\(|openSync\([^;]*'[wa]x?'\)|\b(rm|writeFile|rename)\b.*node:fs\/promises/;
+    const writers = files
+      .filter((file) => changesFile.test(readFileSync(file, 'utf8')))
+      .map((file) => relative(SRC, file));
+    // `programs/` has the simulated disks and the build folder of Go.
+    expect(writers.filter((file) => !/^(programs|host\/files\/output)\//.test(file)).sort()).toEqual([
+      'cli/history-files.ts',
+      'cli/init/import-draft.ts',
+      'cli/init/write-new-file.ts',
+      'host/campaigns/records/record-folder.ts',
+      'host/campaigns/records/record-writer.ts',
+      'host/campaigns/run/simulate-all.ts',
+      'host/eject/eject.ts',
+      'host/files/folder-lock.ts',
+      'host/files/golden-file.ts',
+      'host/files/rename-file.ts',
+      'host/files/trace-file.ts',
+      'host/files/write-file.ts',
+      'host/gallery/scenario-index/main.ts',
+    ]);
+  });
+});
+
 describe('kinds of faults', () => {
   it('are known to invariants by their declared effects, and not by their names', () => {
     const readsName = /subscribe\('fault', \(\{[^}]*\bfault\b/;

@@ -54,6 +54,7 @@ describe('finished runs', () => {
     const kept = linesOf(cwd).map((line) => JSON.parse(line).wallSeconds);
     for (const seconds of wallSeconds(resumed)) expect(kept).toContain(seconds);
     expect(readdirSync(join(cwd, 'reports/a')).sort()).toEqual([
+      '.fivenines.files',
       'causes.jsonl',
       'index.html',
       'play.html',

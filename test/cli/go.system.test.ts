@@ -98,6 +98,13 @@ describe.skipIf(!hasGo)('go test (needs go)', { timeout: BUILD_TIMEOUT_MS }, () 
     expect(goTest('-run Evidence --seeds 2', cwd).stdout).toContain('the test wrote 1 file; add --keep-files');
     expect(readdirSync(join(cwd, 'reports/go-test')).filter((name) => name.endsWith('-files'))).toEqual([]);
     const [, file] = /Files: +(.*)/.exec(goTest('-run Evidence --seeds 2 --keep-files', cwd).stdout) as RegExpExecArray;
+    const notes = join(cwd, `${file}.notes`);
+    writeFileSync(notes, 'mine');
+    expect(goTest('-run Evidence --seeds 2 --keep-files', cwd).status).toBe(1);
+    const log = file.replace(/-files.*/, '.log');
+    writeFileSync(join(cwd, log), 'mine');
+    expect(goTest('-run Evidence --seeds 2', cwd)).toMatchObject({ status: 2, stderr: expect.stringContaining(log) });
+    expect([notes, join(cwd, log)].map((path) => readFileSync(path, 'utf8'))).toEqual(['mine', 'mine']);
     expect(readFileSync(join(cwd, file), 'utf8')).toBe('<p>evidence');
   });
 

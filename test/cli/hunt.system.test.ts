@@ -60,7 +60,11 @@ describe('fivenines hunt', () => {
     expect(status).toBe(0);
     expect(result).toMatchObject({ protocol: 'raft', runs: 80, failures: {}, findings: [], interrupted: false });
     expect(result.states).toBeGreaterThan(500);
-    expect(readdirSync(join(cwd, 'reports/hunts/raft')).sort()).toEqual(['hunt.json', 'hunt.jsonl']);
+    expect(readdirSync(join(cwd, 'reports/hunts/raft')).sort()).toEqual([
+      '.fivenines.files',
+      'hunt.json',
+      'hunt.jsonl',
+    ]);
   });
 
   it('stops at a planted bug, in TypeScript as well, shrinks it, and prints its pages and a command that replays it in a shell', () => {

@@ -29,7 +29,7 @@ const call = (command: string, cwd: string, page = false) => fivenines(command.s
 const contentsOf = (folder: string): Record<string, string> =>
   Object.fromEntries(
     readdirSync(folder, { withFileTypes: true })
-      .filter((entry) => entry.isFile())
+      .filter((entry) => entry.isFile() && !entry.name.startsWith('.'))
       .map(({ name }) => [name, readFileSync(join(folder, name), 'utf8')]),
   );
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { run } from '../../src/index.ts';
@@ -104,7 +104,7 @@ describe('--records', () => {
     const lacking = fivenines(['merge', 's1', 's2', '--out', 'lacking'], { cwd });
     expect(lacking).toMatchObject({ status: 2, stderr: expect.stringMatching(/s2 is missing .* --resume/) });
 
-    truncateSync(join(cwd, 'whole/records/requests/1-2.csv'), 100);
+    rmSync(join(cwd, 'whole/records/requests/1-2.csv'));
     const kept = () => statSync(join(cwd, 'whole/records/requests/1-3.csv')).ino;
     const before = kept();
     call('--out', 'whole', '--resume');
@@ -123,7 +123,8 @@ describe('--records', () => {
       ['round-robin 1', 'round-robin 2', 'power-of-two 1', 'power-of-two 2'].map((each) => `balancer=${each}`),
     );
     expect(existsSync(join(cwd, 'a/records/requests/notes.txt'))).toBe(true);
-    expect(succeed([...other, '--out', 'a'], cwd).stderr).toContain('has the rows of an earlier command');
+    expect(succeed([...other, '--out', 'a'], cwd).stderr).toContain('no longer has the files of the replaced result');
+    expect(filesOf(join(cwd, 'a'))).toEqual({ 'requests/notes.txt': 'mine' });
   });
 
   it("refuses a folder whose files may be the user's", () => {

@@ -5,6 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../src/engine/measure/result.ts';
+import { OutputFolder } from '../../src/host/files/output/output-folder.ts';
 import { fivenines, folderWith, MAIN, PROJECT, SMALL } from './fivenines.ts';
 
 const essence = ({ summary, runs, violations, expectations }: Result) => ({
@@ -29,6 +30,7 @@ describe('fivenines run', () => {
     expect(stdout).toMatch(/^small\n\n[\d.]+ % available: down for /);
     expect(stdout).toContain('reports/small');
     expect(readdirSync(join(cwd, 'reports/small')).sort()).toEqual([
+      '.fivenines.files',
       'causes.jsonl',
       'index.html',
       'play.html',
@@ -57,10 +59,17 @@ describe('fivenines run', () => {
   });
 
   it('leaves no page of other metrics where it is to draw none', () => {
-    const cwd = folderWith({ 'small.yaml': SMALL, 'index.html': 'old', 'play.html': 'old' });
+    const cwd = folderWith();
+    for (const page of ['index.html', 'play.html']) new OutputFolder(cwd).write(page, 'old');
     const { stdout } = fivenines(['run', 'small.yaml', '--runs', '1', '--out', '.', '--no-page'], { cwd, page: true });
     expect(stdout).toContain('Report    result.json');
-    expect(readdirSync(cwd).sort()).toEqual(['causes.jsonl', 'result.json', 'runs.jsonl', 'small.yaml']);
+    expect(readdirSync(cwd).sort()).toEqual([
+      '.fivenines.files',
+      'causes.jsonl',
+      'result.json',
+      'runs.jsonl',
+      'small.yaml',
+    ]);
   });
 
   it('writes a Perfetto trace and the charts as files', () => {

@@ -3,6 +3,7 @@
  * renamed. These functions replace any file, so they serve only `output/` and the files that the user names directly.
  */
 import {
+  type BigIntStats,
   closeSync,
   existsSync,
   fstatSync,
@@ -21,8 +22,7 @@ import { renameFile } from './rename-file.ts';
 export type FileContent = string | Uint8Array | Iterable<string>;
 
 /** Creates missing folders. Throws the system's error; nothing is left behind then. */
-export function writeFileWhole(file: string, content: FileContent): void {
-  const temporary = temporaryName(file);
+export function writeFileWhole(file: string, content: FileContent, temporary = temporaryName(file)): void {
   writeContent(temporary, content);
   try {
     renameFile(temporary, file);
@@ -110,12 +110,22 @@ export function makeFolder(path: string): void {
   }
 }
 
+/** What has this name, without following a link. Undefined if nothing has, also if a file stands in the place of one of its folders. */
+export function entryAt(path: string): BigIntStats | undefined {
+  try {
+    return lstatSync(path, { bigint: true, throwIfNoEntry: false });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOTDIR') return undefined;
+    throw error;
+  }
+}
+
 /** `runs-1.jsonl` for runs.jsonl, or the first number whose name is not taken and `isUsable`. */
 export function freeName(file: string, isUsable = (_name: string): boolean => true): string {
   const ending = extname(file);
   const stem = ending === '' ? file : file.slice(0, -ending.length);
   for (let number = 1; ; number++) {
     const name = `${stem}-${number}${ending}`;
-    if (lstatSync(name, { throwIfNoEntry: false }) === undefined && isUsable(name)) return name;
+    if (entryAt(name) === undefined && isUsable(name)) return name;
   }
 }

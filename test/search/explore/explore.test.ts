@@ -95,7 +95,12 @@ describe('a counterexample', () => {
     await expect(
       exploreCluster(raft, { terms: 1, slowSyncs: 'all', invariants, configuration, writeTo }),
     ).rejects.toThrow('in 3 steps');
-    expect(readdirSync(writeTo).sort()).toEqual(['-never-b-.html', '-never-b-.transcript', '-never-b-.txt']);
+    expect(readdirSync(writeTo).sort()).toEqual([
+      '-never-b-.html',
+      '-never-b-.transcript',
+      '-never-b-.txt',
+      '.fivenines.files',
+    ]);
     expect(() => replayCounterexample(join(writeTo, '-never-b-.transcript'), raft, { invariants })).toThrow(
       'never <b>',
     );

@@ -197,7 +197,7 @@ describe('a violation', () => {
     expect(error.message).toMatch(
       /kept is violated in 3 steps, with 2 × node[\s\S]*2 {2}node0 crashes, and loses 1 unsynced write/,
     );
-    expect(readdirSync(writeTo).sort()).toEqual(['kept.html', 'kept.steps.json', 'kept.txt']);
+    expect(readdirSync(writeTo).sort()).toEqual(['.fivenines.files', 'kept.html', 'kept.steps.json', 'kept.txt']);
     for (const steps of [error.counterexample.schedule, join(writeTo, 'kept.steps.json')])
       expect(() => replaySystem(relay(kept), steps)).toThrow('kept is violated in 3 steps');
   });

@@ -9,7 +9,7 @@ import { UsageError } from '../../process/usage-error.ts';
 import { EarlyReports } from '../parts/early-reports.ts';
 import { EXIT, type ExitCode, explainFailure } from '../parts/exit.ts';
 import { announceMethod } from '../parts/method-option.ts';
-import { holdFolders, labelFiles } from '../parts/output-folders.ts';
+import { labelFiles } from '../parts/output-folders.ts';
 import { trackProgress } from '../parts/progress.ts';
 import { completeResult, foldersOf, holdResultFolders, resultFiles, usualFolder } from '../parts/result-folders.ts';
 import { warnOfUnusedInput } from '../parts/unused-input.ts';
@@ -74,10 +74,14 @@ export async function rankOverScenarios(
   const out = new OutputFolder(plans[0].out ?? usualFolder('compare', ''));
   const folders = foldersOf('compare', files, { out: out.path });
   const outputs = plans.map((plan, i) => ({ folder: folders[i], names: namesOfComparison({ args, plan }) }));
-  const releaseRanking = await holdFolders(args.report ? [{ folder: out, names: [RANKING_FILE] }] : [], signal);
-  let release: (() => void) | undefined;
+  const ofRanking = { folder: out, names: [RANKING_FILE] };
+  const release = await holdResultFolders(
+    'compare',
+    args.report ? outputs : [],
+    signal,
+    args.report ? [ofRanking] : [],
+  );
   try {
-    release = await holdResultFolders('compare', args.report ? outputs : [], signal);
     const file = args.report ? out.pathOf(RANKING_FILE) : undefined;
     // The ranking of an earlier command would not match the new comparisons.
     if (file !== undefined) setResultAside(out, [RANKING_FILE]);
@@ -110,7 +114,6 @@ export async function rankOverScenarios(
   } catch (error) {
     throw explainFailure(error, out.path);
   } finally {
-    release?.();
-    releaseRanking();
+    release();
   }
 }

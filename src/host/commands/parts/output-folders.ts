@@ -100,7 +100,7 @@ export async function holdFolders(outputs: readonly PlannedOutput[], signal?: Ab
     throw explainFailure(error, outputs[0].folder.path);
   }
   return () => {
-    for (const { folder } of outputs) folder.end();
+    for (const { folder } of outputs) folder.compactList();
     unlock();
   };
 }

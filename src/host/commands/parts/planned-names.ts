@@ -6,7 +6,7 @@ import { SHARD_FILE } from '../../campaigns/shards/shard-manifest.ts';
 import type { PlannedName } from '../../files/output/output-folder.ts';
 
 /** Each is undefined unless the command has that option. */
-export interface CampaignOptions {
+interface CampaignOptions {
   readonly shard: unknown;
   readonly queue?: unknown;
   readonly records?: unknown;

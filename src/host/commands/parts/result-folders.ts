@@ -69,7 +69,7 @@ export function foldersOf(
 
 export const resultFiles = (command: Exclude<JudgingCommand, 'grade'>): ResultFiles => OUTPUTS[command].results[0];
 
-/** Whether the current command holds its folders. */
+/** Whether the current command has come as far as `holdResultFolders`. A folder that it refuses stays as it is. */
 let hasBegun = false;
 
 /** A process may carry out several command lines. */
@@ -79,15 +79,16 @@ export function beginCommandLine(): void {
 
 /**
  * `holdFolders` for a command that is to write results. Earlier results are set aside at once. The returned function removes those that
- * have been replaced, names the others, and releases the folders.
+ * have been replaced, names the others, and releases the folders. `others` are held too, and get no result of the command.
  */
 export async function holdResultFolders(
   command: JudgingCommand,
   outputs: readonly PlannedOutput[],
   signal: AbortSignal,
+  others: readonly PlannedOutput[] = [],
 ): Promise<() => void> {
-  const release = await holdFolders(outputs, signal);
   hasBegun = true;
+  const release = await holdFolders([...outputs, ...others], signal);
   const folders = outputs.map(({ folder }) => folder);
   const all = folders.flatMap((folder) => OUTPUTS[command].results.map((files) => ({ folder, files })));
   try {
@@ -189,7 +190,7 @@ async function setAsideIntended(command: JudgingCommand, args: OutputArguments):
     try {
       folder.hold(lock.check);
       for (const files of results) sayRenamed(folder, files, setResultAside(folder, files));
-      folder.end();
+      folder.compactList();
     } finally {
       lock.release();
     }

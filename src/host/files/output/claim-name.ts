@@ -1,5 +1,6 @@
 /** Gives each of several things with one name its own files. */
-import { lstatSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { entryAt } from '../write-file.ts';
 import type { OutputFolder } from './output-folder.ts';
 
 export interface NamedFiles {
@@ -22,9 +23,9 @@ export function claimName(folder: OutputFolder, stem: string, files: NamedFiles)
     const name = number === 1 ? stem : `${stem}-${number}`;
     const path = folder.pathOf(name + ending);
     const others = siblings.map((sibling) => name + sibling);
-    const isSame = statSync(path, { throwIfNoEntry: false })?.isFile() && readFileSync(path, 'utf8') === content;
+    const isSame = entryAt(path)?.isFile() && readFileSync(path, 'utf8') === content;
     if (isSame && others.every((other) => folder.canWrite(other)) && isOwn(name)) return name;
-    const isFree = others.every((other) => !lstatSync(folder.pathOf(other), { throwIfNoEntry: false }));
+    const isFree = others.every((other) => entryAt(folder.pathOf(other)) === undefined);
     if (isFree && folder.create(name + ending, content)) return name;
   }
 }

@@ -10,10 +10,10 @@
  * A line whose change never happened claims nothing, because no file has its checksum.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, lstatSync, openSync, readFileSync, readSync, rmSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, readSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../process/usage-error.ts';
-import { appendParts, makeFolder, writeFileWhole } from '../write-file.ts';
+import { appendParts, entryAt, makeFolder, writeFileWhole } from '../write-file.ts';
 import { messages } from './messages.ts';
 
 export const LIST_FILE = '.fivenines.files';
@@ -80,9 +80,10 @@ export class FileList {
   constructor(folder: string) {
     this.folder = folder;
     this.path = join(folder, LIST_FILE);
-    const text = lstatSync(this.path, { throwIfNoEntry: false }) ? readFileSync(this.path, 'utf8') : '';
-    // A full disk can leave an empty file.
-    if (text === '') return;
+    const text = entryAt(this.path) ? readFileSync(this.path, 'utf8') : '';
+    // A kill or a full disk can leave less than the header.
+    this.endsMidLine = text !== '' && !text.endsWith('\n');
+    if (HEADER.slice(0, -1).startsWith(text)) return;
     const [header, ...lines] = text.split('\n').map(parseLine);
     if (header?.fivenines !== 'files') throw new UsageError(messages.inTheWay([{ path: this.path, isEdited: false }]));
     if (header.format !== FORMAT) throw new UsageError(messages.newerList(this.path));
@@ -91,7 +92,6 @@ export class FileList {
       if (staysInFolder(line?.file) && staysInFolder(line.foundAs ?? line.file)) this.remember(line as ListedFile);
     }
     this.isStored = true;
-    this.endsMidLine = !text.endsWith('\n');
   }
 
   get names(): string[] {
@@ -115,7 +115,7 @@ export class FileList {
   }
 
   setSource(source: string): void {
-    if (source !== this.source) this.append({ source });
+    if (source !== this.source || !this.isStored) this.append({ source });
     this.source = source;
   }
 
@@ -128,11 +128,12 @@ export class FileList {
     this.versions.delete(name);
   }
 
-  /** Rewrites the log without outdated lines, or removes it if no file is left. No other process may be adding to it. */
+  /** Rewrites the log without outdated lines, or removes it if no file is left. No other process may be adding to it, so its temporary name is fixed, and a kill leaves at most one. */
   compact(): void {
     if (!this.isStored) return;
-    const names = this.names.filter((name) => lstatSync(join(this.folder, name), { throwIfNoEntry: false })).sort();
-    if (names.length > 0) writeFileWhole(this.path, this.textWith(names));
+    for (const name of this.names) if (entryAt(join(this.folder, name)) === undefined) this.forget(name);
+    const names = this.names.sort();
+    if (names.length > 0) writeFileWhole(this.path, this.textWith(names), `${this.path}.tmp`);
     else rmSync(this.path, { force: true });
     this.isStored = names.length > 0;
     this.endsMidLine = false;
@@ -145,6 +146,7 @@ export class FileList {
 
   private append(line: ListLine): void {
     makeFolder(this.folder);
+    if (!this.isStored && this.endsMidLine) rmSync(this.path, { force: true });
     const before = this.isStored ? (this.endsMidLine ? '\n' : '') : this.textWith(this.names);
     appendParts(this.path, () => [before + linesOf([line])]);
     this.isStored = true;

@@ -9,6 +9,9 @@ import { html } from '../../../report/html/html.ts';
 /** The policy of a page knows its scripts by their hashes, so they must not change. Its data is in a script with attributes. */
 const SCRIPTS = /(<script>.*?<\/script>)/s;
 
+/** What can stand before a path. Other slashes belong to a closing tag, a longer path or packed data. */
+const BEFORE_PATH = /^|[\s=,;>("'“`[{]|\\n|file:\/\//;
+
 /** The absolute paths in arguments such as `PATH`, `--out=PATH`, `key=PATH,PATH` and `key={file: PATH}`. Messages resolve `../x`, so it counts too. */
 export function pathsIn(words: readonly string[]): string[] {
   const parts = words.flatMap((word) => [word, word.replace(/^[^=]*=/, ''), ...word.split(/[=,{}[\]"']|: /)]);
@@ -58,7 +61,7 @@ export function hidePaths(page: string, more: readonly string[] = []): string {
   const alternatives = longestFirst.map(
     (from) => RegExp.escape(from) + (from.endsWith(sep) ? '' : '(?![\\w-]|\\.\\w)'),
   );
-  const pattern = new RegExp(`(?<=^|[^\\w.-]|\\\\n)(?:${alternatives.join('|')})`, 'g');
+  const pattern = new RegExp(`(?<=${BEFORE_PATH.source})(?:${alternatives.join('|')})`, 'g');
   const shorten = (text: string): string => text.replace(pattern, (from) => replacements.get(from) ?? from);
   return page
     .split(SCRIPTS)

@@ -2,7 +2,7 @@
 import { replaceHidden } from '../../../core/sanitize-text.ts';
 
 /** A file that a command would have to replace, and may not. */
-export interface Obstacle {
+export interface FileInTheWay {
   readonly path: string;
   /** Whether fivenines wrote a file of that name. */
   readonly isEdited: boolean;
@@ -10,11 +10,11 @@ export interface Obstacle {
 
 const OBSTACLES_NAMED_MAX = 10;
 
-const describeObstacle = ({ path, isEdited }: Obstacle): string =>
+const describeObstacle = ({ path, isEdited }: FileInTheWay): string =>
   `${replaceHidden(path)} is in the way: ${isEdited ? 'it has changed since fivenines wrote it' : 'fivenines did not write it'}`;
 
 export const messages = {
-  inTheWay(obstacles: readonly Obstacle[]): string {
+  inTheWay(obstacles: readonly FileInTheWay[]): string {
     const lines = obstacles.slice(0, OBSTACLES_NAMED_MAX).map(describeObstacle);
     const more = obstacles.length - lines.length;
     if (more > 0) lines.push(`and ${more} more`);

@@ -5,25 +5,23 @@
  * that has been edited, and no method changes it. Names are paths within the folder, with forward slashes. Methods throw the system's errors.
  */
 import { createHash } from 'node:crypto';
-import {
-  closeSync,
-  lstatSync,
-  openSync,
-  readdirSync,
-  realpathSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  truncateSync,
-} from 'node:fs';
+import { closeSync, openSync, readdirSync, realpathSync, rmdirSync, rmSync, statSync, truncateSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { sayAside } from '../../process/line-aside.ts';
 import { UsageError } from '../../process/usage-error.ts';
 import { renameFile } from '../rename-file.ts';
-import { appendParts, type FileContent, freeName, makeFolder, temporaryName, writeContent } from '../write-file.ts';
+import {
+  appendParts,
+  entryAt,
+  type FileContent,
+  freeName,
+  makeFolder,
+  temporaryName,
+  writeContent,
+} from '../write-file.ts';
 import { checksumOfFile, FileList, type ListedFile } from './file-list.ts';
 import { hidePaths } from './hide-paths.ts';
-import { messages, type Obstacle } from './messages.ts';
+import { type FileInTheWay, messages } from './messages.ts';
 import { isJournal, recogniseFiles } from './recognise-files.ts';
 
 /** A name that a command may write, or the names of its files directly in a subfolder (`.` for the folder itself). */
@@ -34,8 +32,6 @@ const PASSED_ON = /\.html$|^charts\/methods\.txt$/;
 const TEMPORARY = /\.\d+\.tmp$/;
 /** It gets the recognised files that a command replaces. No checksum tells whether the user has edited them. */
 const EARLIER_FILES = 'earlier-report';
-
-const statOf = (path: string) => lstatSync(path, { bigint: true, throwIfNoEntry: false });
 
 export class OutputFolder {
   readonly path: string;
@@ -69,11 +65,13 @@ export class OutputFolder {
   /** Call it before the first write. It records the source, and removes the temporary files of a killed command. */
   begin(): void {
     this.removeEarlier(TEMPORARY);
+    // The new list is another file, so a copy of the folder that was made with hard links keeps its own.
+    this.compactList();
     if (this.source !== undefined) this.list.setSource(this.digestOf(this.source));
   }
 
   /** Shortens the list. Call it before the lock is released. */
-  end(): void {
+  compactList(): void {
     this.checkLock?.();
     try {
       this.loaded?.compact();
@@ -125,7 +123,7 @@ export class OutputFolder {
 
   /** As `write`, unless a file has the name. Of several processes without a lock, only one gets true. */
   create(name: string, content: FileContent): boolean {
-    if (statOf(this.pathOf(name)) !== undefined) return false;
+    if (entryAt(this.pathOf(name)) !== undefined) return false;
     const temporary = this.stage(name, content);
     try {
       this.list.add({ file: name, sha256: this.checksumAt(temporaryName(name)) });
@@ -143,10 +141,13 @@ export class OutputFolder {
   /** Returns the temporary path to which the caller, or one of its threads, may write the file. `commit` gives it its name. */
   reserve(name: string): string {
     const temporary = temporaryName(name);
-    this.requireWritable([name, temporary]);
-    this.checkLock?.();
+    this.requireWritable([name]);
     // Only the holder of the lock can tell that a temporary file is left over.
-    if (this.checkLock !== undefined) this.list.add({ file: temporary });
+    if (this.checkLock !== undefined) {
+      this.requireWritable([temporary]);
+      this.checkLock();
+      this.list.add({ file: temporary });
+    }
     return this.pathOf(temporary);
   }
 
@@ -205,7 +206,7 @@ export class OutputFolder {
   /** Removes all files of ours, and the folder if the user has none in it. */
   clear(): void {
     this.removeEarlier(/./);
-    this.end();
+    this.compactList();
     removeIfEmpty(this.path);
   }
 
@@ -234,7 +235,7 @@ export class OutputFolder {
   }
 
   private checksumAt(name: string): string {
-    const stats = statOf(this.pathOf(name));
+    const stats = entryAt(this.pathOf(name));
     const stamp = `${stats?.ino} ${stats?.size} ${stats?.ctimeNs}`;
     const known = this.checksums.get(name);
     if (known?.stamp === stamp) return known.sha256;
@@ -246,31 +247,33 @@ export class OutputFolder {
   /** Undefined unless a file of ours has this name. */
   private versionAt(name: string): ListedFile | undefined {
     const versions = this.list.versionsOf(name);
-    const isFile = statOf(this.pathOf(name))?.isFile() === true;
+    const isFile = entryAt(this.pathOf(name))?.isFile() === true;
     if (isFile && TEMPORARY.test(name)) return versions[0];
     const sha256 = isFile && versions.some((version) => version.sha256) ? this.checksumAt(name) : undefined;
     const same = sha256 && versions.find((version) => version.sha256 === sha256);
     return same || (isJournal(this.pathOf(name)) ? { file: name } : undefined);
   }
 
-  private obstacleTo(name: string): Obstacle | undefined {
+  private obstacleTo(name: string): FileInTheWay | undefined {
     const above = this.obstacleToFolder(posix.dirname(name));
-    if (above !== undefined || statOf(this.pathOf(name)) === undefined || this.has(name)) return above;
-    return { path: this.pathOf(name), isEdited: this.lists(name) };
+    if (above !== undefined || entryAt(this.pathOf(name)) === undefined) return above;
+    // Without a lock, another process may have added the file to the list.
+    if (this.checkLock === undefined) this.loaded = undefined;
+    return this.has(name) ? undefined : { path: this.pathOf(name), isEdited: this.lists(name) };
   }
 
-  private obstacleToFolder(name: string): Obstacle | undefined {
+  private obstacleToFolder(name: string): FileInTheWay | undefined {
     if (name === '.') return undefined;
     const path = this.pathOf(name);
     const above = this.obstacleToFolder(posix.dirname(name));
-    if (above !== undefined || statOf(path) === undefined) return above;
+    if (above !== undefined || entryAt(path) === undefined) return above;
     return statSync(path, { throwIfNoEntry: false })?.isDirectory() ? undefined : { path, isEdited: false };
   }
 
-  private obstaclesIn(subfolder: string, files: Pick<RegExp, 'test'>): Obstacle[] {
+  private obstaclesIn(subfolder: string, files: Pick<RegExp, 'test'>): FileInTheWay[] {
     const above = this.obstacleToFolder(subfolder);
     if (above !== undefined) return [above];
-    const names = statOf(this.pathOf(subfolder)) === undefined ? [] : readdirSync(this.pathOf(subfolder));
+    const names = entryAt(this.pathOf(subfolder)) === undefined ? [] : readdirSync(this.pathOf(subfolder));
     return names.flatMap((name) => (files.test(name) && this.obstacleTo(posix.join(subfolder, name))) || []);
   }
 
@@ -302,7 +305,7 @@ export class OutputFolder {
   private keepEarlier(name: string, foundAs: string): void {
     if (this.earlierFiles === undefined) {
       const usual = this.pathOf(EARLIER_FILES);
-      this.earlierFiles = statOf(usual) === undefined ? usual : freeName(usual);
+      this.earlierFiles = entryAt(usual) === undefined ? usual : freeName(usual);
       sayAside(messages.keptEarlier(this.path, this.earlierFiles));
     }
     const kept = join(this.earlierFiles, foundAs);

@@ -2,9 +2,10 @@
  * Tells the files of fivenines from the user's in a folder that has no list: one of version 0.9.0 or earlier, or a copy without its hidden files.
  * A file counts only if its content shows that fivenines wrote it, or if such a file names it. A name alone is no evidence.
  */
-import { closeSync, lstatSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseJson } from '../json.ts';
+import { entryAt } from '../write-file.ts';
 import { staysInFolder } from './file-list.ts';
 import { partialName, previousName } from './previous-results.ts';
 
@@ -45,10 +46,10 @@ const CHART_ENDINGS = ['.svg', '.png', '-1col.pdf', '-2col.pdf', '.csv', '.vl.js
 
 const SPELLINGS = [(name: string): string => name, previousName, partialName];
 
-const isFile = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false })?.isFile() === true;
+const isFile = (path: string): boolean => entryAt(path)?.isFile() === true;
 
 const namesIn = (folder: string, recursive = false): string[] =>
-  statSync(folder, { throwIfNoEntry: false })?.isDirectory()
+  existsSync(folder) && statSync(folder).isDirectory()
     ? readdirSync(folder, { recursive, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'))
     : [];
 
@@ -87,7 +88,7 @@ type Stored = Readonly<Record<string, unknown>>;
 function readResult(path: string, key: string): Stored | undefined {
   try {
     const stored = (isFile(path) ? parseJson(readFileSync(path)) : undefined) as Stored;
-    return typeof stored.version === 'string' && (stored.schema ?? stored.format) === 1 && key in stored
+    return typeof stored.version === 'string' && Number.isInteger(stored.schema ?? stored.format) && key in stored
       ? stored
       : undefined;
   } catch {
