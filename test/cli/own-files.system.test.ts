@@ -133,6 +133,33 @@ describe('a second command', () => {
     expect(Object.keys(filesIn(folder)).filter((name) => name.includes('/') && !name.endsWith(LIST))).toEqual(own);
   });
 
+  it("leaves the charts and records of another command's result", () => {
+    const cwd = folderWith(FILES);
+    call(`compare x.yaml ${VARY} --no-page --charts csv --records --out o`, cwd);
+    const inSubfolders = () => Object.keys(filesIn(join(cwd, 'o'))).filter((name) => name.includes('/'));
+    const before = inSubfolders();
+    for (const seed of [1, 2]) call(`${RUN} --seed ${seed} --out o`, cwd);
+    expect(inSubfolders()).toEqual(before);
+    expect(before).toEqual(expect.arrayContaining(['charts/captions.txt', 'records/index.jsonl']));
+  });
+
+  it('knows its files after Git has converted the ends of their lines', () => {
+    const cwd = folderWith(FILES);
+    call(`${RUN} --charts csv --out o`, cwd);
+    for (const [name, text] of Object.entries(filesIn(join(cwd, 'o'))))
+      writeFileSync(join(cwd, 'o', name), text.replace(/\r?\n/g, '\r\n'), 'latin1');
+    expect(call(`${RUN} --resume --out o`, cwd)).toMatchObject({ status: 0, stderr: '' });
+    expect(existsSync(join(cwd, 'o/charts'))).toBe(false);
+  });
+
+  it('refuses a trace in the place of its journal', () => {
+    const cwd = folderWith(FILES);
+    call(`${RUN} --out o`, cwd);
+    const { 'runs.jsonl': journal } = filesIn(join(cwd, 'o'));
+    expect(call(`${RUN} --out o --trace o/runs.jsonl`, cwd).status).toBe(2);
+    expect(filesIn(join(cwd, 'o'))['runs.jsonl']).toBe(journal);
+  });
+
   it('refuses to replace a file that the user has edited, and changes nothing', () => {
     const cwd = folderWith(FILES);
     call(`${RUN} --charts csv`, cwd);
@@ -160,6 +187,12 @@ describe('a second command', () => {
     expect(call(`${command} x.yaml ${flags} --out ../${parent}/x`, join(cwd, 'a')).status).toBe(0);
     expect(call(`${command} a/x.yaml ${flags}`, cwd).stderr).not.toContain('another file');
     expect(readdirSync(join(cwd, parent)).sort()).toEqual(['b-x', 'b-x-2', 'x']);
+  });
+
+  it('keeps the output of a file named with dots within reports/', () => {
+    const cwd = folderWith({ '...yaml': POOL });
+    call(RUN.replace('x.yaml', './...yaml'), cwd);
+    expect(Object.keys(filesIn(cwd))).toContain('reports/...yaml/result.json');
   });
 
   it('writes a finding beside one that the user has edited', () => {

@@ -70,6 +70,7 @@ async function redraw(args: ReportArguments): Promise<string> {
     );
   }
   const folder = new OutputFolder(out, stored.file);
+  folder.command = 'report';
   folder.inputPaths = pathsIn(argumentsOf(stored));
   const release = await holdFolders([{ folder, names }]);
   try {

@@ -29,7 +29,8 @@ export function labelFiles(files: readonly string[]): string[] {
 
 const partsOf = (path: string): string[] => [
   ...dirname(path).split(sep).filter(Boolean),
-  basename(path, extname(path)),
+  // `.` and `..` would name other folders.
+  basename(path, extname(path)).replace(/^\.\.?$/, basename(path)),
 ];
 
 /** A folder that is named after the input file whose output it gets. */

@@ -88,6 +88,7 @@ export async function holdResultFolders(
   others: readonly PlannedOutput[] = [],
 ): Promise<() => void> {
   hasBegun = true;
+  for (const { folder } of outputs) folder.command = command;
   const release = await holdFolders([...outputs, ...others], signal);
   const folders = outputs.map(({ folder }) => folder);
   const all = folders.flatMap((folder) => OUTPUTS[command].results.map((files) => ({ folder, files })));
@@ -121,12 +122,7 @@ export function completeResult(command: JudgingCommand, folder: OutputFolder): v
 /** Removes the records of the result that has been replaced, and what `fivenines report` has drawn of it. */
 function dropDerivedFiles(folder: OutputFolder, result: string): void {
   const say = (path: string): void => sayAside(`${path} no longer has the files of the replaced result`);
-  // The records may belong to the result of the other command.
-  const isShared = STORED_NAMES.every((name) => folder.has(name));
-  if (!isShared && folder.has(RECORDS_INDEX) && !folder.hasWritten(RECORDS_INDEX)) {
-    folder.removeEarlier(/^records\//);
-    say(folder.pathOf('records'));
-  }
+  if (!folder.hasWritten(RECORDS_INDEX) && folder.removeEarlier(/^records\//)) say(folder.pathOf('records'));
   const drawn = new OutputFolder(folder.pathOf('report'));
   if (!isDrawnFrom(drawn, folder, result)) return;
   drawn.clear();

@@ -1,7 +1,9 @@
 /** `run`, for the command line and the library. */
 
+import { resolve } from 'node:path';
 import type { Result } from '../../../engine/measure/result.ts';
 import type { QueueConnection } from '../../campaigns/queue/connection.ts';
+import { UsageError } from '../../process/usage-error.ts';
 import type { CommandCaller } from '../parts/caller.ts';
 import { EXIT, type ExitCode } from '../parts/exit.ts';
 import { openQueue } from '../parts/queueing.ts';
@@ -36,6 +38,10 @@ export async function runFiles(given: RunArguments, caller: RunCaller): Promise<
   const results: Result[] = [];
   let exit: ExitCode = EXIT.ok;
   const outputs = args.report ? jobs.map((job) => ({ folder: job.folder, names: namesOfJob(job) })) : [];
+  for (const { folder, names } of outputs) {
+    const same = names.find((name) => typeof name === 'string' && resolve(folder.pathOf(name)) === request.trace?.file);
+    if (same !== undefined) throw new UsageError(`--trace names the ${same} of the report: choose another name`);
+  }
   const release = await holdResultFolders('run', outputs, signal);
   let connection: QueueConnection | undefined;
   try {

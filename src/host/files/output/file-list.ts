@@ -4,7 +4,7 @@
  *     {"fivenines":"files","format":1}
  *     {"source":"5c0e…"}                               the input that the folder was last used for
  *     {"file":"result.json.412.tmp"}                   a temporary file or a journal, whose content changes
- *     {"file":"result.json","sha256":"861a…"}
+ *     {"file":"result.json","sha256":"861a…","command":"run"}
  *
  * A line is appended before its file gets that name or content, so a kill or a full disk leaves no file of ours unlisted.
  * A line whose change never happened claims nothing, because no file has its checksum.
@@ -25,6 +25,8 @@ export interface ListedFile {
   readonly file: string;
   /** Absent for a journal and for a temporary file. */
   readonly sha256?: string;
+  /** The command whose output it is, where several may share a folder. */
+  readonly command?: string;
   /** The name under which it was recognised in a folder without a list. Such a file may have been edited before. */
   readonly foundAs?: string;
 }
@@ -37,14 +39,14 @@ type ListLine = Partial<ListedFile> & {
 
 const CHUNK_BYTES = 1 << 20;
 
-/** Reads in chunks, because a file of records can be larger than the memory. */
+/** Carriage returns do not count, because Git converts the ends of lines. It reads in chunks, because records can be larger than the memory. */
 export function checksumOfFile(file: string): string {
   const hash = createHash('sha256');
   const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
   const handle = openSync(file, 'r');
   try {
     for (let read = readSync(handle, chunk); read > 0; read = readSync(handle, chunk))
-      hash.update(chunk.subarray(0, read));
+      hash.update(chunk.toString('latin1', 0, read).replaceAll('\r', ''), 'latin1');
   } finally {
     closeSync(handle);
   }

@@ -11,7 +11,7 @@ export interface FileInTheWay {
 const OBSTACLES_NAMED_MAX = 10;
 
 const describeObstacle = ({ path, isEdited }: FileInTheWay): string =>
-  `${replaceHidden(path)} is in the way: ${isEdited ? 'it has changed since fivenines wrote it' : 'fivenines did not write it'}`;
+  `${replaceHidden(path)} is in the way: ${isEdited ? 'it has changed since fivenines wrote it' : 'it is not among the files that fivenines wrote'}`;
 
 export const messages = {
   inTheWay(obstacles: readonly FileInTheWay[]): string {

@@ -39,6 +39,8 @@ export class OutputFolder {
   readonly source: string | undefined;
   /** Paths that pages must not show, besides those of the command line. */
   inputPaths: readonly string[] = [];
+  /** The command that writes. `removeEarlier` leaves the output of other commands, whose results are still there. */
+  command: string | undefined;
   private loaded: FileList | undefined;
   private checkLock: (() => void) | undefined;
   private earlierFiles: string | undefined;
@@ -154,7 +156,7 @@ export class OutputFolder {
   commit(name: string): void {
     const temporary = temporaryName(name);
     try {
-      this.replace(temporary, { file: name, sha256: this.checksumAt(temporary) });
+      this.replace(temporary, { file: name, sha256: this.checksumAt(temporary), command: this.command });
     } catch (error) {
       rmSync(this.pathOf(temporary), { force: true });
       throw error;
@@ -166,7 +168,7 @@ export class OutputFolder {
     this.checkLock?.();
     if (!this.written.has(name)) {
       this.requireWritable([name]);
-      this.list.add({ file: name });
+      this.list.add({ file: name, command: this.command });
       this.list.confirm(name);
       this.written.add(name);
     }
@@ -198,9 +200,14 @@ export class OutputFolder {
     return this.list.names.filter((name) => names.test(name));
   }
 
-  /** Removes the matching files that earlier commands have written. */
-  removeEarlier(names: RegExp): void {
-    for (const name of this.listed(names)) if (!this.written.has(name)) this.remove(name);
+  /** Removes the matching files that earlier calls of this command have written. Returns whether there were any. */
+  removeEarlier(names: RegExp): boolean {
+    const earlier = this.listed(names).filter((name) => {
+      const [{ command = this.command }] = this.list.versionsOf(name);
+      return !this.written.has(name) && command === (this.command ?? command) && this.has(name);
+    });
+    for (const name of earlier) this.remove(name);
+    return earlier.length > 0;
   }
 
   /** Removes all files of ours, and the folder if the user has none in it. */
