@@ -199,8 +199,21 @@ describe.skipIf(!hasBrowser)("a student's text", () => {
     await visit('store');
     await slider('replicas').fill('2');
     await expect.poll(settings).toEqual(['7', '1 s']);
-    await visit('store', (await page.getByRole('link', { name: 'watch one run' }).getAttribute('href')) ?? '');
+    const link = page.getByRole('link', { name: 'watch one run' });
+    [page] = await Promise.all([context.waitForEvent('page'), link.click({ modifiers: ['ControlOrMeta'] })]);
     await expect.poll(() => page.locator('.machines li').count()).toBe(7);
+  });
+
+  it('is in the download of the comparison, however soon after the edit', async () => {
+    await visit('pool');
+    await openTab('Scenario');
+    await page.waitForSelector('.lab[data-busy=false] .cm-content');
+    // The pause after typing never ends.
+    await page.evaluate('{ const later = setTimeout; setTimeout = (act, ms) => (ms === 500 ? 0 : later(act, ms)); }');
+    await write(MINE);
+    await page.getByText('Reading your change').waitFor();
+    const [file] = await Promise.all([page.waitForEvent('download'), button('Download the YAML').click()]);
+    expect(readFileSync(await file.path(), 'utf8')).toContain('name: My pool');
   });
 
   it('has the seed that runs', async () => {

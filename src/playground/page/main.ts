@@ -120,7 +120,9 @@ function header(title: string, below: unknown): TemplateResult {
 /** The address of the lab from which the shown run was opened. The browser keeps it through a reload, Back and Forward. */
 const labOfRun = (): string | undefined => history.state?.lab;
 
-async function watchLab(event?: Event): Promise<void> {
+async function watchLab(event?: MouseEvent): Promise<void> {
+  // The browser opens the link in a new tab or window.
+  if (event?.ctrlKey || event?.metaKey || event?.shiftKey) return;
   event?.preventDefault();
   const { bench } = lab!;
   const text = await bench.controlledText().catch(ignoreClosed);

@@ -28,10 +28,12 @@ type Play = (text: string) => void;
 const fileName = ({ scene }: LabSession): string =>
   `lab-${scene.name.replace(/\.\w+$/, '').replace(/[^\w-]+/g, '-')}.yaml`;
 
-function command(lab: LabSession, { ranCode }: Workbench): TemplateResult {
+function command(lab: LabSession, bench: Workbench): TemplateResult {
   const hasOwn = lab.plan?.kind === 'runs' && lab.plan.own !== undefined;
-  const code = hasOwn ? html` and ${download('the code that ran', ownFileName(lab), () => ranCode ?? '')}` : nothing;
-  return html`<p>${download('Download the YAML', fileName(lab), () => lab.text())} with these settings${code}, and run:</p><pre>npx fivenines compare ${fileName(lab)}${hasOwn ? ` --plugin ${ownFileName(lab)}` : ''}</pre>`;
+  const code = hasOwn
+    ? html` and ${download('the code that ran', ownFileName(lab), () => bench.ranCode ?? '')}`
+    : nothing;
+  return html`<p>${download('Download the YAML', fileName(lab), () => bench.comparedText())} with these settings${code}, and run:</p><pre>npx fivenines compare ${fileName(lab)}${hasOwn ? ` --plugin ${ownFileName(lab)}` : ''}</pre>`;
 }
 
 function prediction(lab: LabSession, { question, choices, answer }: LabPrediction): TemplateResult {
@@ -135,15 +137,16 @@ function explanation({ session: { spec, scene }, bench: { original } }: OpenLab)
 /** `width`: that of the picture's column, in pixels. */
 function outcome(whole: OpenLab, width: number, play: Play): TemplateResult {
   const { session: lab, bench, animation } = whole;
-  const { plan, isBusy } = lab;
+  const { plan } = lab;
+  const isBusy = lab.isBusy || bench.isPending;
   const results = plan?.kind === 'runs' ? lab.results : undefined;
   const warnings = plan?.kind === 'runs' && results && !isBusy ? [...results.warnings, ...plan.warnings] : [];
   const open = (variant: number): void => {
     if (lab.shownRuns > 0 && !lab.isOwn(variant)) lab.text(variant).then(play, ignoreClosed);
   };
   if (results) animation.follow();
-  return html`<div class="lab ${lab.shownRuns === 0 ? 'stale' : ''} ${bench.isOpen ? 'with-editor' : ''}" data-busy=${isBusy}>
-    <div class="lab-picture">${editNotice(whole)}<p class="answer" role="status">${status(lab)}</p>
+  return html`<div class="lab ${lab.shownRuns === 0 || bench.isPending ? 'stale' : ''} ${bench.isOpen ? 'with-editor' : ''}" data-busy=${isBusy}>
+    <div class="lab-picture">${editNotice(whole)}<p class="answer" role="status">${bench.isPending ? 'Reading your change …' : status(lab)}</p>
       ${results && !isBusy ? findings(results) : html`<p class="details"></p>`}
       ${results ? figure(lab, results.first, width, open) : nothing}${plan?.kind === 'command' ? command(lab, bench) : nothing}</div>
     <div class="lab-motion">${results ? animation.element : nothing}</div>

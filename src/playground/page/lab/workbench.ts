@@ -40,6 +40,8 @@ export class Workbench {
   private wantsScenario = false;
   /** The scenario that was read last, or is about to be. */
   private scenarioText: string;
+  /** The scenario that `scenarioProblems` are about. */
+  private readText: string;
   /** The parts of the lab's address, until the stored scenario has been read. */
   private link: URLSearchParams | undefined;
   private readonly unsubscribe: () => void;
@@ -63,6 +65,7 @@ export class Workbench {
     this.changed = changed;
     const { text, isEdited } = this.draft('scenario');
     this.scenarioText = text;
+    this.readText = lab.scene.text;
     this.wantsScenario = lab.spec.own === undefined && isEdited;
     this.unsubscribe = versionStore.subscribe(() => this.followScenario());
     if (!isEdited) return;
@@ -73,6 +76,11 @@ export class Workbench {
   /** False while the lab has yet to read the scenario that was stored. */
   get isReady(): boolean {
     return this.link === undefined;
+  }
+
+  /** True while the results and the controls belong to an earlier text than the editor's. */
+  get isPending(): boolean {
+    return this.scenarioText !== this.readText;
   }
 
   get hasEditor(): boolean {
@@ -113,6 +121,12 @@ export class Workbench {
     await this.readScenario();
     const { scene, spec, state } = this.lab;
     return this.helper().ask('controlledText', scene, spec, state);
+  }
+
+  /** The file of the comparison, including the keys that were just typed. */
+  async comparedText(): Promise<string> {
+    await this.readScenario();
+    return this.lab.text();
   }
 
   /** The editor of the open tab, which marks the present problems. Undefined until its script has loaded. */
@@ -203,6 +217,7 @@ export class Workbench {
     if (read === undefined || text !== this.scenarioText) return;
     const { link } = this;
     this.link = undefined;
+    this.readText = text;
     this.scenarioProblems = read.problems;
     this.editors.get('scenario')?.setProblems(read.problems);
     if (read.lab !== undefined && text !== lab.scene.text) {
