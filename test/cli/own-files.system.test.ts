@@ -143,6 +143,21 @@ describe('a second command', () => {
     expect(before).toEqual(expect.arrayContaining(['charts/captions.txt', 'records/index.jsonl']));
   });
 
+  it('of report keeps the figures of another result in a folder that the user names', () => {
+    const cwd = folderWith(FILES);
+    call(`compare x.yaml ${VARY} --no-page --out p`, cwd);
+    call(`${RUN} --out q`, cwd);
+    const draw = (words: string): string[] => {
+      call(`report ${words} --no-page --out figures`, cwd);
+      return Object.keys(filesIn(join(cwd, 'figures')));
+    };
+    const first = draw('p --charts csv');
+    expect(draw('q --charts csv')).toEqual(expect.arrayContaining([...first, 'charts/latency.csv']));
+    const last = draw('q --charts spec');
+    expect(last).toEqual(expect.arrayContaining([...first, 'charts/latency.vl.json']));
+    expect(last).not.toContain('charts/latency.csv');
+  });
+
   it('knows its files after Git has converted the ends of their lines', () => {
     const cwd = folderWith(FILES);
     call(`${RUN} --charts csv --out o`, cwd);

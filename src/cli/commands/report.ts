@@ -70,11 +70,11 @@ async function redraw(args: ReportArguments): Promise<string> {
     );
   }
   const folder = new OutputFolder(out, stored.file);
-  folder.command = 'report';
   folder.inputPaths = pathsIn(argumentsOf(stored));
   const release = await holdFolders([{ folder, names }]);
   try {
-    // The files of an earlier call may show another result.
+    // A folder that the user names may collect the figures of several results. Only those of this one are outdated.
+    folder.command = args.out === undefined ? 'report' : `report ${folder.digestOf(stored.file)}`;
     folder.removeEarlier(DRAWN_FILES);
     await draw(folder);
     return args.page ? folder.pathOf('index.html') : out;

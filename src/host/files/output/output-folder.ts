@@ -232,8 +232,8 @@ export class OutputFolder {
     return list;
   }
 
-  /** The list names no path outside its folder, since users publish it. A project that is moved as a whole keeps its digests. */
-  private digestOf(source: string): string {
+  /** Stands for a path in the list, which users publish. The folder must exist. A project that is moved as a whole keeps its digests. */
+  digestOf(source: string): string {
     const file = statSync(source, { throwIfNoEntry: false })?.isFile() ? realpathSync(source) : resolve(source);
     return createHash('sha256')
       .update(relative(realpathSync(this.path), file))
