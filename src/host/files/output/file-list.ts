@@ -37,7 +37,7 @@ type ListLine = Partial<ListedFile> & {
   readonly format?: number;
 };
 
-const CHUNK_BYTES = 1 << 20;
+const CHUNK_BYTES = 1 << 16;
 
 /** Carriage returns do not count, because Git converts the ends of lines. It reads in chunks, because records can be larger than the memory. */
 export function checksumOfFile(file: string): string {
