@@ -143,7 +143,7 @@ describe('a second command', () => {
     expect(before).toEqual(expect.arrayContaining(['charts/captions.txt', 'records/index.jsonl']));
   });
 
-  it('of report keeps the figures of another result in a folder that the user names', () => {
+  it('of report keeps the charts of another result in a folder that the user names', () => {
     const cwd = folderWith(FILES);
     call(`compare x.yaml ${VARY} --no-page --out p`, cwd);
     call(`${RUN} --out q`, cwd);

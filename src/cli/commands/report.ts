@@ -73,7 +73,7 @@ async function redraw(args: ReportArguments): Promise<string> {
   folder.inputPaths = pathsIn(argumentsOf(stored));
   const release = await holdFolders([{ folder, names }]);
   try {
-    // A folder that the user names may collect the figures of several results. Only those of this one are outdated.
+    // A folder that the user names may collect the charts of several results. Only those of this one are outdated.
     folder.command = args.out === undefined ? 'report' : `report ${folder.digestOf(stored.file)}`;
     folder.removeEarlier(DRAWN_FILES);
     await draw(folder);
