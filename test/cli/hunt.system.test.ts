@@ -158,14 +158,15 @@ describe('fivenines hunt', () => {
     const cwd = folderWith({ 'raft.yaml': HUNT, 'stuck.mjs': stuck });
     const journal = join(cwd, 'reports/hunts/raft/hunt.jsonl');
     mkdirSync(dirname(journal), { recursive: true });
-    writeFileSync(journal, 'kept');
+    const kept = '{"fivenines":"hunt","journal":4}\n{"type":"progress"}\n';
+    writeFileSync(journal, kept);
     const args = ['hunt', 'raft.yaml', '--jobs', '1', '--resume', '--plugin', 'stuck.mjs', '--protocol', 'stuck'];
     const child = spawn(process.execPath, [MAIN, ...args], { cwd, stdio: 'ignore' });
     await until(() => existsSync(join(cwd, 'begun')));
     const end = ended(child);
     child.kill('SIGINT');
     expect(await end).toBe(130);
-    expect(readFileSync(journal, 'utf8')).toBe('kept');
+    expect(readFileSync(journal, 'utf8')).toBe(kept);
   });
 
   it('says what is wrong with a call', () => {
