@@ -19,6 +19,9 @@ env.reply(call); }, ${members} });`;
   return defineSystem({ name: 'subject', nodes: { server: 2 }, operations: ['go'], create, ...more });
 }
 const check = async (...given: Parameters<typeof systemOf>) => checkSystem(await systemOf(...given), { runs: 30 });
+/** For a behavior that every run shows, whatever its schedule. */
+const checkBriefly = async (...given: Parameters<typeof systemOf>) =>
+  checkSystem(await systemOf(...given), { runs: breadth({ ci: 8, full: 30 }) });
 const PASSED = { verdict: 'passed' };
 
 beforeEach(() => {
@@ -39,12 +42,12 @@ describe('an async node', () => {
     ['a lazy global', '', 'performance.used'],
   ])('shares %s with no other node or incarnation', async (_, top, place) => {
     const members = `start() { assert(!${place}); ${place} = 1; }`;
-    expect(await check('', { top, members })).toMatchObject(PASSED);
+    expect(await checkBriefly('', { top, members })).toMatchObject(PASSED);
   });
 
   it('starts with the default limit of listeners', async () => {
     const members = 'start() { assert(events.defaultMaxListeners++ === 10); }';
-    expect(await check('', { top: "import events from 'node:events';", members })).toMatchObject(PASSED);
+    expect(await checkBriefly('', { top: "import events from 'node:events';", members })).toMatchObject(PASSED);
   });
 
   it('starts without the clocks, marks and immediates of an earlier process', async () => {
@@ -90,7 +93,7 @@ describe('an async node', () => {
     const members =
       "state: new Map(), receive: (_, request) => env.respond(request, { kind: 'echoed', data: request.data })";
     const always = { map: ({ nodes }: { nodes: { state: unknown }[] }) => nodes[0].state instanceof Map };
-    expect(await check(body, { members, more: { always } })).toMatchObject(PASSED);
+    expect(await checkBriefly(body, { members, more: { always } })).toMatchObject(PASSED);
   });
 
   it.each([
@@ -136,7 +139,7 @@ describe('an async node', () => {
       class Member extends Base { get self() { return this; } get next() { return new Member(); } get leader() { throw new Error('none'); } }
       class Log extends Array { get isBad() { return true; } }`;
     const reading = (state: string, read: (state: Record<string, never>) => unknown) =>
-      check('', {
+      checkBriefly('', {
         top,
         members: `state: ${state}`,
         more: { always: { good: ({ nodes }: never) => !read(Object(nodes[0]).state) } },
@@ -169,7 +172,7 @@ describe('an async node', () => {
         using a = { [Symbol.dispose]: () => order.push('a') };
         await using b = { [Symbol.asyncDispose]: async () => order.push('b') }; }
       assert(order.join() === 'b,a')`;
-    expect(await check(body)).toMatchObject(PASSED);
+    expect(await checkBriefly(body)).toMatchObject(PASSED);
   });
 
   it('takes no other call during persistSync, and may crash there', async () => {

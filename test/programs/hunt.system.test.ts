@@ -10,7 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { Connection } from '../../examples/programs/raft/rpc.mjs';
 import { BrokenProgram, checkProgram } from '../../src/testing/index.ts';
 import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
-import { breadth, IS_FULL } from '../full.ts';
+import { breadth } from '../full.ts';
 import { inFolder } from './simulate.ts';
 
 const RAFT = join(PROJECT, 'examples/programs/raft');
@@ -37,7 +37,8 @@ describe('the Raft example', () => {
     );
     const dice = join(folderWith({ ...files, 'adapter.mjs': adapter }), 'adapter.mjs');
     const { random } = Math;
-    const check = () => checkProgram({ plugin: dice, runs: 1 }).catch((error) => error.violation.detail);
+    const check = () =>
+      checkProgram({ plugin: dice, runs: 1, endOnFailure: true }).catch((error) => error.violation.detail);
     const first = await check();
     expect([first, await check(), Math.random]).toEqual([expect.stringMatching(/0\.\d+/), first, random]);
   });
@@ -49,7 +50,7 @@ describe('the Raft example', () => {
     expect(broken.scenario).toContain('fsync: false');
   });
 
-  it.runIf(IS_FULL)('is caught if a new leader answers reads before it has applied its log', () => {
+  it('is caught if a new leader answers reads before it has applied its log', () => {
     const files = Object.fromEntries(readdirSync(RAFT).map((name) => [name, readFileSync(join(RAFT, name), 'utf8')]));
     const planted = "if (command.f === 'read' && this.role === 'leader') return { result: this.apply(command) };";
     const cwd = folderWith({ ...files, 'raft.mjs': files['raft.mjs'].replace('#propose(command) {', `$& ${planted}`) });
@@ -60,7 +61,7 @@ describe('the Raft example', () => {
     expect(findings).toMatchObject([{ property: 'linearizability' }]);
   });
 
-  it.runIf(IS_FULL)('is caught if a vote prefers a longer log to a newer term', () => {
+  it('is caught if a vote prefers a longer log to a newer term', () => {
     const files = Object.fromEntries(readdirSync(RAFT).map((name) => [name, readFileSync(join(RAFT, name), 'utf8')]));
     const planted = files['raft.mjs'].replace(
       /const isUpToDate = .*/,
@@ -208,12 +209,11 @@ describe('an asynchronous plug-in of the synchronous contract', () => {
 describe('a program that saves its state in two files', () => {
   const cwd = join(import.meta.dirname, 'fixtures/two-files');
 
-  it.runIf(IS_FULL)(
-    'is crashed between them during its first start, and its last output is in the finding',
-    async () => {
-      const broken = await checkProgram({ plugin: join(cwd, 'adapter.mjs'), runs: 100 }).catch((error) => error);
-      expect(broken.message).toMatch(/^exit[\s\S]*Its last output:\n +\| found a term and no log/);
-      expect(broken.scenario).toMatch(/trigger: n\d/);
-    },
-  );
+  it('is crashed between them during its first start, and its last output is in the finding', async () => {
+    const broken = await checkProgram({ plugin: join(cwd, 'adapter.mjs'), nodes: 1, runs: 100 }).catch(
+      (error) => error,
+    );
+    expect(broken.message).toMatch(/^exit[\s\S]*Its last output:\n +\| found a term and no log/);
+    expect(broken.scenario).toMatch(/trigger: n\d/);
+  });
 });

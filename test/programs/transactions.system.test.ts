@@ -11,7 +11,12 @@ describe('the transactional example', () => {
     checkProgram({ plugin, nodes: 1, runs: 6 }));
 
   it('has write skew unless it validates its reads, and the finding replays', async () => {
-    const broken = await checkProgram({ plugin, nodes: 1, options: { validateReads: false } }).catch((error) => error);
+    const broken = await checkProgram({
+      plugin,
+      nodes: 1,
+      options: { validateReads: false },
+      endOnFailure: true,
+    }).catch((error) => error);
     expect(broken.violation).toMatchObject({ property: 'isolation', detail: expect.stringContaining('G2-item') });
     const cwd = folderWith({ 'found.yaml': broken.scenario });
     const replayed = fivenines(['run', 'found.yaml', '--plugin', plugin, '--no-report'], { cwd });

@@ -158,13 +158,14 @@ describe.each(Object.values(STATIONS).flatMap(Object.entries<Station>))('%s', (t
     });
 
     const slow = { CPU: 'slow-cpu', disk: 'slow-disk' }[resource as string];
-    it.runIf(slow)('has twice that use at half the speed', () => {
-      const { finding } = measure(
-        textOf(station, { use, rest: `faults: [{${slow}: nodes of s, factor: 2, at: 0s}]` }),
-        seed,
-      );
-      expectWithin(0.03, statedUse(finding), 2 * use);
-    });
+    if (slow)
+      it('has twice that use at half the speed', () => {
+        const { finding } = measure(
+          textOf(station, { use, rest: `faults: [{${slow}: nodes of s, factor: 2, at: 0s}]` }),
+          seed,
+        );
+        expectWithin(0.03, statedUse(finding), 2 * use);
+      });
 
     it('has the same use in a run that saves time', () => {
       const { finding, shown, run } = measure(

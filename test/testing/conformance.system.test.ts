@@ -1,4 +1,5 @@
 /** The conformance tests of each kind tell what is wrong with slips that are easily made. */
+
 import { describe, expect, it } from 'vitest';
 import { alignment } from '../../examples/plugins/alignment.ts';
 import { raidRebuild } from '../../examples/plugins/raid-rebuild.ts';
@@ -29,6 +30,7 @@ import { checkInvariant } from '../../src/testing/conformance/check-invariant.ts
 import { checkModel } from '../../src/testing/conformance/check-model.ts';
 import { checkScheduler } from '../../src/testing/conformance/check-scheduler.ts';
 import { checkStateMachine } from '../../src/testing/conformance/check-state-machine.ts';
+import { disableShrinking } from '../disable-shrinking.ts';
 
 describe('a balancer', () => {
   const picking = (pick: (environment: BalancerEnvironment, count: number) => number): BalancingAlgorithm => ({
@@ -105,6 +107,7 @@ it('tells what a scheduler does wrong', () => {
 });
 
 it('tells what an election recipe does wrong', () => {
+  disableShrinking();
   const alike: ElectionRecipe = {
     ...clientGo,
     name: 'alike',
@@ -234,6 +237,7 @@ describe('a client library', () => {
 });
 
 it('tells what a fault does wrong', () => {
+  disableShrinking();
   const changed = (more: Partial<FaultKind>) => () => checkFault({ ...raidRebuild, ...more }, { numRuns: 20 });
   expect(changed({ example: '{raid-rebuild: n9, at: 1s}' })).toThrow(
     /^raid-rebuild fails the conformance test of example: .*n9/,

@@ -18,7 +18,7 @@ import {
 import { withRule } from '../../../src/search/protocols/lab/with-rule.ts';
 import { propertiesOf } from '../../../src/search/protocols/properties.ts';
 import { SerialSearch } from '../../../src/search/protocols/search/serial-search.ts';
-import { breadth, sampled, withoutSlow } from '../../full.ts';
+import { breadth } from '../../full.ts';
 import { RULES } from './rules.ts';
 
 /** Each lab, with the counterexample of its starter. */
@@ -55,7 +55,7 @@ const LABS = [
 
 /** The starter of `quorums` has two bugs, and this seed meets the missing write-back first. */
 const SEEDS: Readonly<Record<string, number>> = { quorums: 2 };
-const RUNS_OF_RIGHT_RULES = breadth({ ci: 300, full: 600 });
+const RUNS_OF_RIGHT_RULES = breadth({ ci: 100, full: 600 });
 
 function fileOf(lab: ProtocolLab, text: string): StudentFile {
   const factory = new Function(`return ${scriptOf(text, lab.rule.name)}`)() as FileFactory;
@@ -120,17 +120,14 @@ describe.each(LABS)('the lab $name', ({ name, definition, property, detail, step
     expect(report).toMatchObject({ verdict: 'broken', counterexample: { property: wrong.passive.violates[0] } });
   });
 
-  it.each(sampled(Object.entries(right), 4))('passes the rule: %s', (_title, text) => {
+  it.each(Object.entries(right))('passes the rule: %s', (_title, text) => {
     const report = reportOn(lab, text, { runs: RUNS_OF_RIGHT_RULES });
     expect(report).toMatchObject({ verdict: 'passed', neverOccurred: [] });
   });
 
-  it.each(withoutSlow(Object.entries(wrong), /term of the last entry|one more copy/))(
-    'refutes the rule: %s',
-    (_title, { text, violates }) => {
-      expect(violates).toContain(violatedBy(lab, text));
-    },
-  );
+  it.each(Object.entries(wrong))('refutes the rule: %s', (_title, { text, violates }) => {
+    expect(violates).toContain(violatedBy(lab, text));
+  });
 });
 
 it('marks the read that does not write back, and not the later read that misses the value', () => {

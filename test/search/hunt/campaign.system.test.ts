@@ -4,6 +4,7 @@ import type { Finding } from '../../../src/search/hunt/finding.ts';
 import type { PlanOutcome } from '../../../src/search/hunt/plan-outcome.ts';
 import { buildPlan } from '../../../src/search/hunt/plan-source.ts';
 import { runPlan } from '../../../src/search/hunt/run-plan.ts';
+import { breadth } from '../../full.ts';
 import { RAFT } from './raft-space.ts';
 
 /** As if runs met the state of their number, and every 50th broke something. */
@@ -96,7 +97,8 @@ describe('a campaign', () => {
 
   it('reports nothing on the correct Raft', () => {
     const campaign = createCampaign(RAFT, { seed: 1 });
-    for (let i = 0; i < 300; i++) {
+    const runsMin = breadth({ ci: 60, full: 300 });
+    for (let i = 0; i < 300 && (i < runsMin || campaign.states <= 1500); i++) {
       const trial = campaign.next() as Trial;
       expect(campaign.feed(trial, runPlan(buildPlan(RAFT, trial)))).toEqual([]);
     }

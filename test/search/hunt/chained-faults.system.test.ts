@@ -33,7 +33,7 @@ function hasUnnoticedChange(plan: Plan): boolean {
       isSplit ||= old.isCalled && next.isCalled && old.committed < old.appended && old.appended <= next.committed;
     });
   };
-  runPlan(plan, { watch });
+  runPlan(plan, { watch, coversBranches: false });
   return isSplit;
 }
 
@@ -65,9 +65,12 @@ describe('chained faults', () => {
   it('let a membership change commit without the old leader knowing, while clients call both sides', () => {
     const losesOneWay = ({ faults, adminOperations }: Plan): boolean =>
       faults.some(({ kind }) => kind === 'one-way-partition') && adminOperations.some(changesVoters);
-    const plans = Array.from({ length: 4000 }, (_, seed) => drawPlan(RAFT, seed)).filter(losesOneWay);
+    const plans = Array(4000)
+      .keys()
+      .map((seed) => drawPlan(RAFT, seed))
+      .filter(losesOneWay);
     // About one drawn plan in 200 does.
-    expect(plans.filter(hasUnnoticedChange).length).toBeGreaterThanOrEqual(15);
+    expect(plans.filter(hasUnnoticedChange).take(15).toArray()).toHaveLength(15);
   });
 
   it('inject only the kinds of faults that a hunt allows', () => {

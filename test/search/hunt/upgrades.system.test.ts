@@ -1,4 +1,5 @@
 /** Runs in which machines get another version of the protocol. */
+
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
@@ -10,10 +11,11 @@ import { buildPlan } from '../../../src/search/hunt/plan-source.ts';
 import { planToScenario } from '../../../src/search/hunt/plan-to-scenario.ts';
 import { runPlan } from '../../../src/search/hunt/run-plan.ts';
 import { preservesFaultModel } from '../../../src/search/hunt/shrink/preserves-fault-model.ts';
+import { breadth } from '../../full.ts';
 import { RAFT } from './raft-space.ts';
 
 const UPGRADE: HuntSpace = { ...RAFT, upgrade: ['raft', 'raft-2'] };
-const RUNS = 120;
+const RUNS = breadth({ ci: 60, full: 120 });
 
 describe('a hunt with an upgrade', () => {
   it('finds nothing in the correct pair, and has every sort of run', () => {

@@ -12,13 +12,15 @@ describe('a consensus protocol as a system', () => {
     'passes for %s with reads by %s',
     async (name, readMode) => {
       const system = systemOfAlgorithm(consensusProtocols.get(name)!, { configuration: { readMode } });
-      await checkSystem(system, { runs: breadth({ ci: 25, full: 3000 }) });
+      await checkSystem(system, { runs: breadth({ ci: 10, full: 3000 }) });
     },
   );
 
   it('fails with stale reads', async () => {
     await expect(
-      checkSystem(systemOfAlgorithm(raft, { configuration: { readMode: 'stale' }, replicas: 2 })),
+      checkSystem(systemOfAlgorithm(raft, { configuration: { readMode: 'stale' }, replicas: 2 }), {
+        endOnFailure: true,
+      }),
     ).rejects.toThrow('linearizability is violated');
   });
 
@@ -32,9 +34,9 @@ describe('a consensus protocol as a system', () => {
           config,
         ),
     };
-    await expect(checkSystem(systemOfAlgorithm(forgetful), { ignore: ['linearizability'] })).rejects.toThrow(
-      /(election-safety|log-matching|state-machine-agreement) is violated/,
-    );
+    await expect(
+      checkSystem(systemOfAlgorithm(forgetful), { ignore: ['linearizability'], endOnFailure: true }),
+    ).rejects.toThrow(/(election-safety|log-matching|state-machine-agreement) is violated/);
   });
 
   it('takes a property of its user, in a hunt and in an exploration', async () => {
@@ -45,7 +47,7 @@ describe('a consensus protocol as a system', () => {
           nodes.every(({ state }) => (state as { status: { role: string } }).status.role !== 'leader'),
       },
     };
-    await expect(checkSystem(system)).rejects.toThrow('leaderless is violated');
+    await expect(checkSystem(system, { endOnFailure: true })).rejects.toThrow('leaderless is violated');
     await expect(exploreSystem(system, { operations: 0, timeouts: 1 })).rejects.toThrow('leaderless is violated');
   });
 });

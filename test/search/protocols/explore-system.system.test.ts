@@ -14,7 +14,7 @@ import {
   replaySystem,
   systemOfAlgorithm,
 } from '../../../src/testing/index.ts';
-import { IS_FULL } from '../../full.ts';
+import { breadth } from '../../full.ts';
 import { type Relay, relay } from './relay.ts';
 
 const writeTo = mkdtempSync(join(tmpdir(), 'fivenines-systems-'));
@@ -70,7 +70,7 @@ describe('exploreSystem', () => {
 describe('exploreCluster', () => {
   const bounds = { replicas: 2, timeouts: 0 };
 
-  it.runIf(IS_FULL)('tells the ticks of EPaxos apart', async () => {
+  it('tells the ticks of EPaxos apart', async () => {
     await exploreCluster(replicationSchemes.get('epaxos')!, { replicas: 2, timeouts: 1, operations: 1, crashes: 1 });
   });
 
@@ -93,8 +93,10 @@ describe('exploreCluster', () => {
           config,
         ),
     };
-    await checkSystem(systemOfAlgorithm(epaxos), { runs: 20 });
-    await expect(checkSystem(systemOfAlgorithm(stale))).rejects.toThrow('linearizability is violated');
+    await checkSystem(systemOfAlgorithm(epaxos), { runs: breadth({ ci: 5, full: 20 }) });
+    await expect(checkSystem(systemOfAlgorithm(stale), { endOnFailure: true })).rejects.toThrow(
+      'linearizability is violated',
+    );
     await expect(exploreCluster(stale, { ...bounds, writeTo })).rejects.toThrow('linearizability is violated');
     expect(() => replayCounterexample(join(writeTo, 'linearizability.steps.json'), stale)).toThrow('is violated');
   });

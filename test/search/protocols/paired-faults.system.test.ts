@@ -10,7 +10,9 @@ it.each([
   ['a crash between two writes, and then one of the sender', OPEN_BUGS[0]],
   ['messages that arrive after their sender has recovered', OPEN_BUGS[1]],
 ])('finds the bug that needs %s', (_, { broken, proof }) =>
-  expect(checkSystem(broken, { seed: 8, runs: 1000 })).rejects.toThrow(`${proof.property} is violated`),
+  expect(checkSystem(broken, { seed: 8, runs: 1000, endOnFailure: true })).rejects.toThrow(
+    `${proof.property} is violated`,
+  ),
 );
 
 it('draws a habit more often if its walks succeed, and keeps drawing the others', () => {

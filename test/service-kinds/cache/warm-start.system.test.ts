@@ -5,6 +5,7 @@ import { scenarioOf } from '../../../bench/validation/fast-forward/agreement.ts'
 import { BoundedCache } from '../../../src/algorithms/caching/bounded-cache.ts';
 import { NO_ENTRY } from '../../../src/algorithms/caching/parts/entry-queue.ts';
 import { cachePolicies } from '../../../src/algorithms/caching/registry.ts';
+import { getOrCreate } from '../../../src/core/get-or-create.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import type { Service } from '../../../src/engine/service-runtime/service.ts';
 import { createKeyChooser } from '../../../src/engine/workload/keys/create-key-chooser.ts';
@@ -18,7 +19,6 @@ import { runMetrics } from '../../../src/simulation/run-metrics.ts';
 import { type RunOptions, runScenario } from '../../../src/simulation/run-scenario.ts';
 import { isDecidedByEstimate } from '../../../src/simulation/shortcuts/choose-method.ts';
 import { runText } from '../../engine/service-runtime/run-text.ts';
-import { sampled, withoutSlow } from '../../full.ts';
 
 const KEYS = 2000;
 const PICTURE = { requests: 1000, isPicture: true };
@@ -48,6 +48,8 @@ clients:
   ${parts.clients ?? ''}
 ${parts.rest ?? ''}`;
 
+const scenarios = new Map<string, Scenario>();
+
 /** Reads the cache of `service` right after its warm start. */
 function atStart<T>(
   text: string,
@@ -57,7 +59,8 @@ function atStart<T>(
   service = 'cache',
 ): T {
   const found: T[] = [];
-  runScenario(scenarioOf(`name: test\nwarmup: 0s\n${text}`), seed, {
+  const scenario = getOrCreate(scenarios, text, () => scenarioOf(`name: test\nwarmup: 0s\n${text}`));
+  runScenario(scenario, seed, {
     sample,
     inspector: {
       get nextLook() {
@@ -120,35 +123,30 @@ function largestDifference(drawn: string, replayed: string, service?: string): n
 }
 
 describe('the drawn contents of a cache', () => {
-  it.each(
-    sampled<[string, Parts, string?]>(
-      [
-        ['keys by Zipf', {}],
-        [
-          'a hot set, looked up aside',
-          { keys: `hot-set: {hot: 40, share: 70%, count: ${KEYS}}`, cache: 'origin: db, mode: look-aside' },
-        ],
-        ['servers that are chosen at random', { cache: 'origin: db, balancer: random' }],
-        ['entries of different sizes', { capacity: '100kB', cache: 'origin: db, entrySize: {exponential: 1kB}' }],
-        ['two clients', { clients: `others: {target: cache, arrivals: {poisson: 9/s}, keys: {${ZIPF}}}` }],
-        [
-          'writes that go around it',
-          { call: '{target: cache}, {target: cache, write: true}', cache: 'origin: db, writes: around' },
-        ],
-        [
-          'a local cache beside another',
-          {
-            call: '{target: cache}, {target: files}',
-            cache: 'origin: db, writes: around',
-            web: 'cache: {origin: files, capacity: 100}',
-            services: 'files: {kind: external, latency: 1ms}',
-          },
-          'web',
-        ],
-      ],
-      7,
-    ),
-  )('are those of a long replay, in the same order: %s', (_, parts, service) => {
+  it.each<[string, Parts, string?]>([
+    ['keys by Zipf', {}],
+    [
+      'a hot set, looked up aside',
+      { keys: `hot-set: {hot: 40, share: 70%, count: ${KEYS}}`, cache: 'origin: db, mode: look-aside' },
+    ],
+    ['servers that are chosen at random', { cache: 'origin: db, balancer: random' }],
+    ['entries of different sizes', { capacity: '100kB', cache: 'origin: db, entrySize: {exponential: 1kB}' }],
+    ['two clients', { clients: `others: {target: cache, arrivals: {poisson: 9/s}, keys: {${ZIPF}}}` }],
+    [
+      'writes that go around it',
+      { call: '{target: cache}, {target: cache, write: true}', cache: 'origin: db, writes: around' },
+    ],
+    [
+      'a local cache beside another',
+      {
+        call: '{target: cache}, {target: files}',
+        cache: 'origin: db, writes: around',
+        web: 'cache: {origin: files, capacity: 100}',
+        services: 'files: {kind: external, latency: 1ms}',
+      },
+      'web',
+    ],
+  ])('are those of a long replay, in the same order: %s', (_, parts, service) => {
     expect(largestDifference(system(parts), system(parts), service)).toBeLessThan(T_MAX);
   });
 
@@ -215,34 +213,29 @@ describe('a cache without a TTL whose origin is written', () => {
 });
 
 describe('a replay that ends at its limit', () => {
-  it.each(
-    withoutSlow(
-      [
-        ['a full LRU cache', { keys: 'zipf: 0.99, count: 100000', capacity: '25000' }, []],
-        [
-          'a full cache with another policy',
-          { keys: 'zipf: 0.99, count: 100000', capacity: '30000', cache: 'origin: db, policy: sieve' },
-          [expect.stringContaining('was full before the run, but its contents had not settled')],
-        ],
-        [
-          'an LRU cache that is only just full, so that few of its entries are stale yet',
-          { keys: 'uniform: 400000', capacity: '180000' },
-          [expect.stringContaining('its contents had not settled')],
-        ],
-        [
-          'a full LRU cache whose entries are too young to expire',
-          { keys: 'zipf: 0.99, count: 100000', capacity: '25000', cache: 'origin: db, ttl: 30d' },
-          [expect.stringContaining('its contents had not settled')],
-        ],
-        [
-          'a cache that is not full',
-          { keys: 'uniform: 5000000', capacity: '2000000' },
-          [expect.stringContaining('too large to be filled')],
-        ],
-      ],
-      /only just full|too young/,
-    ),
-  )('has the right note for %s', (_, parts, notes) => {
+  it.each([
+    ['a full LRU cache', { keys: 'zipf: 0.99, count: 100000', capacity: '25000' }, []],
+    [
+      'a full cache with another policy',
+      { keys: 'zipf: 0.99, count: 100000', capacity: '30000', cache: 'origin: db, policy: sieve' },
+      [expect.stringContaining('was full before the run, but its contents had not settled')],
+    ],
+    [
+      'an LRU cache that is only just full, so that few of its entries are stale yet',
+      { keys: 'uniform: 400000', capacity: '180000' },
+      [expect.stringContaining('its contents had not settled')],
+    ],
+    [
+      'a full LRU cache whose entries are too young to expire',
+      { keys: 'zipf: 0.99, count: 100000', capacity: '25000', cache: 'origin: db, ttl: 30d' },
+      [expect.stringContaining('its contents had not settled')],
+    ],
+    [
+      'a cache that is not full',
+      { keys: 'uniform: 5000000', capacity: '2000000' },
+      [expect.stringContaining('too large to be filled')],
+    ],
+  ])('has the right note for %s', (_, parts, notes) => {
     const { caches } = runText(system(parts)) as unknown as { caches: { cache: RunCache } };
     expect(cacheFamily.notes?.('cache', cacheFamily.summarize?.([caches.cache], [1]) ?? {})).toEqual(notes);
   });

@@ -6,7 +6,6 @@ import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/engine/measure/result.ts';
 import { runMetrics } from '../../../src/simulation/run-metrics.ts';
 import { problemsOf, runText } from '../../engine/service-runtime/run-text.ts';
-import { withoutSlow } from '../../full.ts';
 
 const RATE = 10;
 const KEEP_ALIVE = 'settings: {dial-keep-alive-time: 10s, dial-keep-alive-timeout: 3s}';
@@ -54,7 +53,7 @@ const CUT = '{isolate: db-3, clients: false, at: 10s, for: 30s}';
 
 describe('a follower that falls silent', () => {
   it('keeps its third of the requests until TCP gives up after 924.6 s', () => {
-    expectNear(secondsLost({ faults: CRASH, duration: '20min' }), 924.6, 1);
+    expectNear(secondsLost({ faults: CRASH, duration: '16min' }), 924.6, 1);
   });
 
   it('keeps it after its restart until the next retransmission, 0.2 s · 2⁸ after the first', () => {
@@ -83,7 +82,7 @@ describe('a follower that falls silent', () => {
   });
 
   it('takes the blame, also for the failures after its return', () => {
-    const result = run({ faults: '{crash: db-3, at: 10s, for: 210s}', duration: '7min' });
+    const result = run({ faults: '{crash: db-3, at: 10s, for: 210s}', duration: '6min' });
     expect(lossesOf(result)).toMatchObject([{ cause: 'replica down', sourceKind: 'crash' }]);
     // The next retransmission comes 120 s after that at 204.8 s.
     expectNear((3 * failuresOf(result)) / RATE, 324.8, 3);
@@ -159,18 +158,15 @@ describe('shortcuts', () => {
   const faults =
     '{crash: db-3, at: 10min, for: 20min}, {kill: db-2, at: 40min, for: 5min}, {crash: db-3, at: 70min, for: 1min}';
   const setting = { faults, duration: '80min' };
+  let fullEvents: number | undefined;
 
-  it.each(
-    withoutSlow(
-      [
-        ['skipped', ''],
-        ['extrapolated', 'fastForward: always'],
-      ],
-      /extrapolated/,
-    ),
-  )('lose the requests of a full simulation where time is %s', (_, more) => {
+  it.each([
+    ['skipped', ''],
+    ['extrapolated', 'fastForward: always'],
+  ])('lose the requests of a full simulation where time is %s', (_, more) => {
     const result = run({ ...setting, more });
-    expect(result.events).toBeLessThan(run({ ...setting, more: 'fastForward: never' }, { skip: false }).events / 1.5);
+    fullEvents ??= run({ ...setting, more: 'fastForward: never' }, { skip: false }).events;
+    expect(result.events).toBeLessThan(fullEvents / 1.5);
     expectNear((3 * failuresOf(result)) / RATE, 924.6 + 102.4, 50);
     expectNear(servedBy(result, 'db-1'), 48_000 - failuresOf(result), 500);
     // A third of the requests, apart from 6 minutes without any and 5 with half of them.

@@ -81,8 +81,8 @@ clients:
 });
 
 describe('a caller with a shared connection', () => {
-  const failedSeconds = (keys: string, fault: string, more = '') => {
-    const result = runText(`duration: 30min
+  const failedSeconds = (keys: string, fault: string, duration: string, more = '') => {
+    const result = runText(`duration: ${duration}
 ${more}
 services:
   db: {kind: replicated-store, consensus: raft, instances: 3}
@@ -93,12 +93,14 @@ faults: [{${fault}}]`);
   };
 
   it('stays with a crashed leader until TCP gives up', () => {
-    expect(Math.abs(failedSeconds('sharedConnection: {}', 'crash: leader of db, at: 10s') - 924.6)).toBeLessThan(1);
-    expect(failedSeconds('', 'crash: leader of db, at: 10s')).toBeLessThan(6);
+    expect(
+      Math.abs(failedSeconds('sharedConnection: {}', 'crash: leader of db, at: 10s', '17min') - 924.6),
+    ).toBeLessThan(1);
+    expect(failedSeconds('', 'crash: leader of db, at: 10s', '2min')).toBeLessThan(6);
   });
 
   it('leaves a killed leader at once', () => {
-    expect(failedSeconds('sharedConnection: {}', 'kill: leader of db, at: 10s')).toBeLessThan(3);
+    expect(failedSeconds('sharedConnection: {}', 'kill: leader of db, at: 10s', '2min')).toBeLessThan(3);
   });
 
   it.each(['', 'fastForward: always'])(
@@ -107,6 +109,7 @@ faults: [{${fault}}]`);
       const seconds = failedSeconds(
         'sharedConnection: {timeout: 5s}',
         'pause: leader of db, at: 10min, for: 10min',
+        '30min',
         more,
       );
       expect(Math.abs(seconds - 600)).toBeLessThan(15);

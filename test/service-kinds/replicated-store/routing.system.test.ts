@@ -12,6 +12,13 @@ const DB = `db: {kind: replicated-store, replication: primary-backup, instances:
 const lostSeconds = (text: string, seconds: number, seed = 1): number =>
   seconds * (1 - measure(text, seed)('availability.requests'));
 
+/** How many more seconds a run loses with the fast-forward than without. */
+function lostByFastForward(text: string, seconds: number): number {
+  const [fast, full] = ['always', 'never'].map((mode) => measure(`fastForward: ${mode}\n${text}`));
+  expect(fast('extrapolatedSeconds')).toBeGreaterThan(0);
+  return seconds * (full('availability.requests') - fast('availability.requests'));
+}
+
 /** The estimated seconds that each of the 52 failovers of a year loses. The store itself needs about 6 s. */
 function estimatedPerFailover(front: string): number {
   const share = estimatedLostShare(`duration: 1y
@@ -74,15 +81,13 @@ clients: {users: {target: app, arrivals: {constant: 40/s}, retry: none}}`;
   });
 
   it('loses as much with the fast-forward', () => {
-    const lostIn = (mode: string): number =>
-      lostSeconds(
-        system(
-          'dns: {ttl: 60s, delay: 60s}',
-          `duration: 20min\nfastForward: ${mode}\nfaults: [{kill: leader of db, at: 15min, for: 3s}]`,
-        ),
-        1200,
-      );
-    expect(Math.abs(lostIn('always') - lostIn('never'))).toBeLessThan(2);
+    const text = system(
+      'dns: {ttl: 60s, delay: 60s}',
+      'duration: 18min\nfaults: [{kill: leader of db, at: 15min, for: 3s}]',
+    )
+      .replace('instances: 40', 'instances: 10')
+      .replace('40/s', '10/s');
+    expect(Math.abs(lostByFastForward(text, 18 * 60))).toBeLessThan(2);
   });
 });
 
@@ -94,13 +99,13 @@ services:
 clients: {users: {target: lb, arrivals: {constant: 20/s}, retry: none, timeout: 1s, ${client}}}`;
   const checks = (every: string, more = ''): string =>
     `healthChecks: {every: ${every}, unhealthyAfter: 1, healthyAfter: 3, failWhenRefused: true, ${more}}`;
-  const failover = 'duration: 50s\nfaults: [{kill: leader of db, at: 20s}]';
+  const failover = 'duration: 40s\nfaults: [{kill: leader of db, at: 20s}]';
 
   it('follows the primary after the checks that it needs', () => {
     const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
     const added = seeds.map(
       (seed) =>
-        lostSeconds(system(checks('4s'), failover), 50, seed) - lostSeconds(system(checks('20ms'), failover), 50, seed),
+        lostSeconds(system(checks('4s'), failover), 40, seed) - lostSeconds(system(checks('20ms'), failover), 40, seed),
     );
     // The first of three checks comes within one interval.
     for (const each of added) expect(Math.abs(each - 10)).toBeLessThan(2.1);
@@ -112,8 +117,11 @@ clients: {users: {target: lb, arrivals: {constant: 20/s}, retry: none, timeout: 
     const seeds = Array.from({ length: 12 }, (_, i) => i + 1);
     const lost = (every: string, seed: number): number =>
       lostSeconds(
-        system(checks('1s', `everyInTransition: 1s, everyWhileUnhealthy: ${every}`), failover.replace('50s', '70s')),
-        70,
+        system(
+          checks('1s', `everyInTransition: 1s, everyWhileUnhealthy: ${every}`),
+          failover.replace('40s', '60s'),
+        ).replace('20/s', '4/s'),
+        60,
         seed,
       );
     const added = seeds.reduce((sum, seed) => sum + lost('30s', seed) - lost('1s', seed), 0) / seeds.length;
@@ -173,12 +181,8 @@ clients: {users: {target: lb, arrivals: {constant: 20/s}, retry: none, timeout: 
   });
 
   it('loses as much with the fast-forward', () => {
-    const lostIn = (mode: string): number =>
-      lostSeconds(
-        system(checks('20s'), `duration: 30min\nfastForward: ${mode}\nfaults: [{kill: leader of db, at: 25min}]`),
-        1800,
-      );
-    expect(Math.abs(lostIn('always') - lostIn('never'))).toBeLessThan(1);
+    const text = system(checks('20s'), 'duration: 27min\nfaults: [{kill: leader of db, at: 25min}]');
+    expect(Math.abs(lostByFastForward(text.replace('20/s', '5/s'), 27 * 60))).toBeLessThan(1);
   });
 
   it('refuses the settings of a pool', () => {

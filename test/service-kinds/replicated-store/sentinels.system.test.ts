@@ -3,7 +3,7 @@ import type { RunResult } from '../../../src/engine/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { downSeconds, problemsOf, runText } from '../../engine/service-runtime/run-text.ts';
-import { IS_FULL } from '../../full.ts';
+import { breadth } from '../../full.ts';
 import { causesOf as searchCauses } from '../../simulation/causes/causes-of.ts';
 import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 
@@ -140,13 +140,15 @@ faults: [${faults}]`;
   let found: number | undefined;
   const seedOfSplit = (): number => (found ??= seeds(50).find((seed) => hasSplit(runText(apart('30s', KILL), seed)))!);
 
-  it.runIf(IS_FULL)('split their vote after a kill about as often as Redis 7.0.15, and never in one zone', () => {
-    const splits = (text: string): number => seeds(100).filter((seed) => hasSplit(runText(text, seed))).length;
+  it('split their vote after a kill about as often as Redis 7.0.15, and never in one zone', () => {
+    const splits = (text: string, runs: number): number =>
+      seeds(runs).filter((seed) => hasSplit(runText(text, seed))).length;
     // The 95 % interval of 4 in 20 real trials.
-    const share = splits(apart('30s', KILL)) / 100;
+    const share = splits(apart('30s', KILL), 100) / 100;
     expect(share).toBeGreaterThan(0.057);
     expect(share).toBeLessThan(0.437);
-    expect(splits(apart('30s', KILL).replace(/topology:.*(?=services:)/s, 'topology: {zones: [a]}\n'))).toBe(0);
+    const together = apart('30s', KILL).replace(/topology:.*(?=services:)/s, 'topology: {zones: [a]}\n');
+    expect(splits(together, breadth({ ci: 40, full: 100 }))).toBe(0);
   });
 
   it.each([
@@ -184,7 +186,7 @@ faults: [${faults}]`;
     expect(first.spelled).toMatchObject({ present: expect.stringContaining('failover-timeout 180000') });
   });
 
-  it.runIf(IS_FULL)('get enough samples in an estimate to show their split votes', () => {
+  it('get enough samples in an estimate to show their split votes', () => {
     const { scenario } = parse(apart('1y', '{kill: leader of db, every: {exponential: 10d}, for: 2min}', SHORT));
     const full = seeds(100).map((seed) => runText(apart('100s', KILL, SHORT), seed).failovers[0].seconds);
     const expected = (36.5 * full.reduce((sum, each) => sum + each)) / full.length;

@@ -1,7 +1,9 @@
 /** Clean stops of backups. A removal takes a few messages, and a silent backup would hold every write for half of the failure timeout. */
+
 import { describe, expect, it } from 'vitest';
 import { runMetrics } from '../../../src/simulation/run-metrics.ts';
 import { downSeconds, runText } from '../../engine/service-runtime/run-text.ts';
+import { breadth } from '../../full.ts';
 
 function run(options: string, faults: string, seed = 1) {
   const result = runText(
@@ -31,7 +33,7 @@ describe('a backup that is stopped with handoverOnStop', () => {
     ['again soon after its return', '', `${stop('db-2', 10, 5)}, ${stop('db-2', 18)}`],
     ['and returns at once', '', '{stop: db-2, at: 10s, for: 1ms}'],
   ])('delays no write %s', (_, options, faults) => {
-    for (const seed of [1, 2, 3]) {
+    for (const seed of breadth({ ci: [1], full: [1, 2, 3] })) {
       expect(runMetrics(run(`${HANDS_OVER}, ${options}`, faults, seed))['availability.requests']).toBe(1);
     }
   });

@@ -9,7 +9,7 @@ import { repairActions } from '../../../src/engine/service-runtime/repair/action
 import { SIGNALS } from '../../../src/engine/service-runtime/repair/repair.ts';
 import { type RunOptions, runScenario } from '../../../src/simulation/run-scenario.ts';
 import { runWarnings } from '../../../src/simulation/run-warnings.ts';
-import { sampled } from '../../full.ts';
+import { breadth } from '../../full.ts';
 import { KINDS, loadProgram, POOL, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
 const ACTIONS = [...repairActions.keys()];
@@ -35,13 +35,16 @@ function expectActionOrNotice(acts: boolean, text: string): void {
   expect({ acts, hasNotice }).toEqual({ acts, hasNotice: !acts });
 }
 
-describe.each(sampled(KINDS, 2))('a %s', (kind) => {
+describe.each(KINDS)('a %s', (kind) => {
+  /** In CI the kinds take turns, so that each case meets a third of them. */
+  const inTurn = <T>(cases: T[]): T[] =>
+    breadth({ ci: cases.filter((_, index) => (index + KINDS.indexOf(kind)) % 3 === 0), full: cases });
   const system = SYSTEMS[kind];
   const hasLeader = serviceKinds.get(kind)?.hasLeader === true && kind !== 'program';
   const withFault = (fault: string): string =>
     kind === 'external' ? system : `${system}\nfaults: [{${fault}, at: 5s}]`;
 
-  it.each([...MONITORED_METRICS])('with an alert on %s', (metric, { unit }) => {
+  it.each(inTurn([...MONITORED_METRICS]))('with an alert on %s', (metric, { unit }) => {
     // Each holds as soon as the metric has a value.
     const anyValue = { share: '>= 0%', duration: '> 0s', rate: '> 0/s', number: '> 0' }[unit];
     const comparison = metric === 'queue' && kind !== 'external' ? '>= 0' : anyValue;
@@ -49,7 +52,7 @@ describe.each(sampled(KINDS, 2))('a %s', (kind) => {
     expectActionOrNotice(happens('alert', text, 8), text);
   });
 
-  it.each(['crash', 'pause', 'isolate'])('with an alert on up, and the fault %s', (fault) => {
+  it.each(inTurn(['crash', 'pause', 'isolate']))('with an alert on up, and the fault %s', (fault) => {
     const text = `${withFault(`${fault}: s-1`)}\n${MONITORING}\nalerts: {guard: {expr: up == 0, service: s}}`;
     expectActionOrNotice(happens('alert', text, 18), text);
   });
@@ -59,12 +62,12 @@ controlPlane: {nomad: {heartbeat: 1s, grace: 3s}}
 alerts: {down: {expr: up == 0, service: s}, any: {expr: up == 1, service: s, for: 3s}, whole: {expr: ready >= 0, service: s, for: 3s}}
 repair: {guard: {service: s, maxBroken: 100%, ${rule}}}`;
 
-  it.each([...Object.keys(SIGNALS), 'down', 'whole', 's'])('with a repair on the signal %s', (signal) => {
+  it.each(inTurn([...Object.keys(SIGNALS), 'down', 'whole', 's']))('with a repair on the signal %s', (signal) => {
     const text = repaired('crash: s-1', `when: ${signal}, do: restart`);
     if (signal !== 's' || parse(text).ok) expectActionOrNotice(happens('repair', text), text);
   });
 
-  it.each(ACTIONS)('with the repair action %s', (name) => {
+  it.each(inTurn(ACTIONS))('with the repair action %s', (name) => {
     const action = repairActions.get(name)?.byPeople ? `{${name}: {reacts: 1s}}` : name;
     for (const signal of ['any', 'whole']) {
       const text = repaired('crash: s-1', `when: ${signal}, do: [${action}]`).replace('at: 5s', 'at: 5min');
@@ -72,14 +75,16 @@ repair: {guard: {service: s, maxBroken: 100%, ${rule}}}`;
     }
   });
 
-  it.each([
-    ['errors > 5%, window: 1min', '1min'],
-    ['errors > 5%, window: 1min', '5s'],
-    ['errors > 5%, window: 1min, for: 20s', '40s'],
-    ['errors > 5%, window: 1min, for: 20s', '46s'],
-    ['errors > 5%, window: 10s', '1min'],
-    ['p99 > 1us', '1min'],
-  ])('with a bad configuration, the analysis %s and a bake of %s', (expr, bake) => {
+  it.each(
+    inTurn([
+      ['errors > 5%, window: 1min', '1min'],
+      ['errors > 5%, window: 1min', '5s'],
+      ['errors > 5%, window: 1min, for: 20s', '40s'],
+      ['errors > 5%, window: 1min, for: 20s', '46s'],
+      ['errors > 5%, window: 10s', '1min'],
+      ['p99 > 1us', '1min'],
+    ]),
+  )('with a bad configuration, the analysis %s and a bake of %s', (expr, bake) => {
     const text = `${system}
 configChanges: {push: {target: s, at: 5s, propagation: 1s, stages: none, bake: ${bake}, bad: {errors: 50%}, analysis: {guard: {expr: ${expr}}}}}`;
     const parsed = parse(text);
@@ -87,20 +92,22 @@ configChanges: {push: {target: s, at: 5s, propagation: 1s, stages: none, bake: $
     else expect(serviceKinds.get(kind)).not.toHaveProperty('requests');
   });
 
-  it.runIf(hasLeader).each([1, 2, 3])('is maintained with its leader last, seed %i', (seed) => {
-    const text = `${system}\nmaintenance: {m: {at: 10s, nodes: nodes of s, takes: 2s}}`;
-    const { trace, kernel, services } = simulate(text, 9, undefined, seed);
-    const leader = services.get('s')?.view.leader();
-    const order: unknown[] = [];
-    trace.subscribe('maintenance', ({ node, change }) => change === 'off' && order.push(node));
-    kernel.run(90 * SECOND);
-    expect(order.indexOf(leader)).toBe(2);
-  });
+  if (hasLeader)
+    it.each([1, 2, 3])('is maintained with its leader last, seed %i', (seed) => {
+      const text = `${system}\nmaintenance: {m: {at: 10s, nodes: nodes of s, takes: 2s}}`;
+      const { trace, kernel, services } = simulate(text, 9, undefined, seed);
+      const leader = services.get('s')?.view.leader();
+      const order: unknown[] = [];
+      trace.subscribe('maintenance', ({ node, change }) => change === 'off' && order.push(node));
+      kernel.run(90 * SECOND);
+      expect(order.indexOf(leader)).toBe(2);
+    });
 
-  it.skipIf(kind === 'external')('uses the grace of maintenance only for tasks', () => {
-    const warnings = warningsOf(`${system}\nmaintenance: {m: {at: 10s, grace: 1min}}`);
-    expect(warnings.includes('grace has no effect')).toBe(kind !== 'batch');
-  });
+  if (kind !== 'external')
+    it('uses the grace of maintenance only for tasks', () => {
+      const warnings = warningsOf(`${system}\nmaintenance: {m: {at: 10s, grace: 1min}}`);
+      expect(warnings.includes('grace has no effect')).toBe(kind !== 'batch');
+    });
 });
 
 describe('an alert', () => {

@@ -10,11 +10,12 @@ import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { summarizeRuns } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { folderWith, PROJECT } from '../../cli/fivenines.ts';
-import { IS_FULL, withoutSlow } from '../../full.ts';
 import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 import { loadProgram, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
 const RATE = 10;
+/** The request rate of runs whose outages last for hours. */
+const LOW_RATE = 2;
 const YEAR = 365 * 86_400;
 const checks = (keys = '', call = '') =>
   `healthChecks: {every: 5s, timeout: 1s, calls: [{target: dep, ${call}}], ${keys}}`;
@@ -26,15 +27,17 @@ const system = (web: string, dep = OUTAGE, more = '') =>
 clients: {users: {target: web, arrivals: {constant: ${RATE}/s}, retry: none, timeout: 1s}}\n${more}`;
 
 /** The lost requests as seconds of a total outage: all, and those that are charged to the dependency. */
-function lossOf({ summary }: Pick<ReturnType<typeof resultOf>, 'summary'>) {
+function lossOf({ summary }: Pick<ReturnType<typeof resultOf>, 'summary'>, rate = RATE) {
   const { total = 0, byService = [] } = summary.causes?.lostRequests ?? {};
-  return { all: total / RATE, ofDep: (byService.find(({ name }) => name === 'dep')?.amount ?? 0) / RATE };
+  return { all: total / rate, ofDep: (byService.find(({ name }) => name === 'dep')?.amount ?? 0) / rate };
 }
 
-function run(text: string, seconds = 300, fastForward: 'always' | 'never' = 'never') {
-  const scenario = { ...valid(text, seconds).scenario, fastForward };
+const atRate = (text: string, rate: number): string => text.replace(`constant: ${RATE}/s`, `constant: ${rate}/s`);
+
+function run(text: string, seconds = 300, fastForward: 'always' | 'never' = 'never', rate = RATE) {
+  const scenario = { ...valid(atRate(text, rate), seconds).scenario, fastForward };
   const one = runScenario(scenario, 1);
-  return { ...lossOf({ summary: summarizeRuns(scenario, [{ result: one, wallSeconds: 0 }]) }), one };
+  return { ...lossOf({ summary: summarizeRuns(scenario, [{ result: one, wallSeconds: 0 }]) }, rate), one };
 }
 
 const expectNear = (value: number, wanted: number, margin: number) =>
@@ -123,16 +126,15 @@ describe('both keys', () => {
     expect([all, one.violations]).toEqual([0, []]);
   });
 
-  it.each(
-    withoutSlow(
-      [
-        ['deep-health-check', "web's health-check calls to flags"],
-        ['registry-outage', "web's start-up calls to registry"],
-      ],
-      /registry/,
-    ),
-  )('are named in the cause of %s', async (name, calls) => {
-    const { findings } = await runFile(join(PROJECT, `scenarios/mechanisms/${name}.yaml`), { jobs: 1 });
+  it.each([
+    ['deep-health-check', "web's health-check calls to flags"],
+    ['registry-outage', "web's start-up calls to registry"],
+  ])('are named in the cause of %s', async (name, calls) => {
+    const { findings } = await runFile(join(PROJECT, `scenarios/mechanisms/${name}.yaml`), {
+      jobs: 1,
+      runs: 1,
+      causeBudget: 0,
+    });
     expect(findings.causes[0].name).toContain(calls);
   });
 
@@ -167,14 +169,14 @@ describe('a year', () => {
   const dated = `kind: external, latency: 100ms, duringOutage: timeout, outages: [${days((day) => `{at: ${day}d, for: 1h}`)}]`;
 
   it('is fast-forwarded with the outages that checks pass on', () => {
-    expectNear(run(system(`instances: 3, ${checks()}`, dated), YEAR, 'always').ofDep, 3 * (3600 - 6), 3);
+    expectNear(run(system(`instances: 3, ${checks()}`, dated), YEAR, 'always', LOW_RATE).ofDep, 3 * (3600 - 6), 3);
   });
 
   it('is fast-forwarded with the starts that wait', () => {
     const kills = `faults: [${days((day) => `{kill: web-1, at: ${day}d, for: 1s}`)}]`;
     // The sixth attempt begins after 320 s, and each further one 302 s later.
     expectNear(
-      run(system(`instances: 1, ${START}`, dated, kills), YEAR, 'always').all,
+      run(system(`instances: 1, ${START}`, dated, kills), YEAR, 'always', LOW_RATE).all,
       3 * (1 + 320 + 11 * 302 + 2.1),
       6,
     );
@@ -192,10 +194,11 @@ describe('a year', () => {
   it('is estimated with the two restarts that meet one outage', () => {
     const dep = 'kind: external, latency: 1s, availability: 98%, meanOutage: 6h';
     const kills = 'runs: 1\nfaults: [{kill: each node of web, mtbf: {exponential: 7d}, repair: 10s}]';
-    const [estimation] = estimate(valid(system(`instances: 2, healthChecks: {}, ${START}`, dep, kills), YEAR).scenario);
+    const text = atRate(system(`instances: 2, healthChecks: {}, ${START}`, dep, kills), LOW_RATE);
+    const [estimation] = estimate(valid(text, YEAR).scenario);
     // An outage ends 28 times as fast as a server is killed, and its remaining length has the same mean. The schedules have only about 100 such episodes.
     const wanted = 0.02 * (2 / 30) * (1 / 29);
-    expectNear(lossOf(resultOf(estimation)).ofDep / YEAR, wanted, 0.3 * wanted);
+    expectNear(lossOf(resultOf(estimation), LOW_RATE).ofDep / YEAR, wanted, 0.3 * wanted);
   });
 
   it('has samples of the few outages that are long enough for checks to notice', () => {
@@ -210,7 +213,7 @@ describe('a year', () => {
     expect(whyTimeMatters(valid(text, YEAR).scenario)).toContain('fail by chance');
   });
 
-  it.runIf(IS_FULL)('loses nothing with the remedy that removes the call', async () => {
+  it('loses nothing with the remedy that removes the call', async () => {
     const text = system(`instances: 3, ${checks()}`, 'kind: external, availability: 99.9%, meanOutage: 20min');
     const cwd = folderWith({ 'a.yaml': `name: a\nduration: 1y\n${text}` });
     const { remedies } = await compare(join(cwd, 'a.yaml'), { jobs: 1 });

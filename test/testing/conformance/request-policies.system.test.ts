@@ -13,6 +13,7 @@ import { checkAdmissionPolicy } from '../../../src/testing/conformance/check-adm
 import { checkHedgePolicy } from '../../../src/testing/conformance/check-hedge-policy.ts';
 import { checkQueueingDiscipline } from '../../../src/testing/conformance/check-queueing-discipline.ts';
 import { checkRetryPolicy } from '../../../src/testing/conformance/check-retry-policy.ts';
+import { disableShrinking } from '../../disable-shrinking.ts';
 import { breadth } from '../../full.ts';
 
 describe('a built-in policy conforms', () => {
@@ -52,6 +53,7 @@ describe('a faulty policy is caught', () => {
   });
 
   it('a bucket that never refills', () => {
+    disableShrinking();
     expect(() => checkRetryPolicy(tokenBucket, { options: { refill: [0] } })).toThrow('recovery');
   });
 

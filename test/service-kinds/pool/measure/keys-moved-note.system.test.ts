@@ -5,7 +5,7 @@ const summaryOf = (pool: string): string => {
   const text = `duration: 1min
 runs: 1
 services: {web: {kind: pool, serviceTime: 1ms, ${pool}}}
-clients: {users: {target: web, arrivals: {poisson: 200/s}}}
+clients: {users: {target: web, arrivals: {poisson: 20/s}}}
 faults: [{kill: web-1, at: 20s, for: 10s}]`;
   return fivenines(['run', 'keys.yaml', '--full'], { cwd: folderWith({ 'keys.yaml': text }) }).stdout.replace(
     /\s+/g,

@@ -21,7 +21,10 @@ clients: {users: {target: web, arrivals: {constant: 40/s}, timeout: 1min, retry:
 
 const ONE_STALL = 'faults: [{pause: api-1, at: 10min, for: 30s}]';
 const YEAR = 'duration: 1y\nfaults: [{pause: api-1, mtbf: {exponential: 30d}, repair: 30s}]';
-const inFull = () => runText(system(`duration: 30min\nfastForward: never\n${ONE_STALL}`));
+let fullRun: ReturnType<typeof runText> | undefined;
+/** The arrivals are constant, so a stall costs the same at any time. */
+const inFull = () =>
+  (fullRun ??= runText(system(`duration: 3min\nfastForward: never\n${ONE_STALL.replace('10min', '30s')}`)));
 
 it('has the kills and the losses of a full run in a fast-forward', () => {
   const full = inFull();

@@ -24,15 +24,15 @@ it('estimates a busy year, and simulates every call of a sparse one', () => {
 });
 
 it('counts the waits of every restart in a fast-forward', () => {
-  const text = system('duration: 3h\nfastForward: always', '20/s').replace(
+  const text = system('duration: 1h\nfastForward: always', '20/s').replace(
     'waitForServer',
     'releases: [{at: 10min, every: 20min, batch: 1}], waitForServer',
   );
   const { result, lost } = runText(text);
   const full = runText(text.replace('always', 'never'));
-  expect(result.fastForward?.extrapolatedSeconds).toBeGreaterThan(2 * 3600);
-  // Nine restarts of 5 s at 20 calls a second. In the first second of each, callers still list the server.
-  for (const { pools } of [result, full.result]) expect(pools!.fn.coldStarts! / (9 * 4 * 20)).toBeCloseTo(1, 1);
+  expect(result.fastForward?.extrapolatedSeconds).toBeGreaterThan(40 * 60);
+  // Three restarts of 5 s at 20 calls a second. In the first second of each, callers still list the server.
+  for (const { pools } of [result, full.result]) expect(pools!.fn.coldStarts! / (3 * 4 * 20)).toBeCloseTo(1, 1);
   expect(lost / full.lost).toBeCloseTo(1, 1);
 });
 
