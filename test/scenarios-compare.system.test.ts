@@ -421,16 +421,16 @@ it('leaders-by-lock: without a fence a long pause costs writes, or a minute with
 });
 
 it('alerts-too-late-or-too-often: burn rates tell of all that matters, and of nothing else', () => {
-  const of = (alerts: string) => {
-    const figures = measure('alerts-too-late-or-too-often', { alerts });
-    return (name: string) => figures[`alerts.${name}`];
+  // Alerts only observe, so the three single rules share a run.
+  const rules = {
+    any: { expr: 'errors > 0%', window: '1min' },
+    patient: { expr: 'errors > 5%', for: '10min' },
+    daily: { expr: 'errors > 0.1%', window: '1d' },
   };
-  const [any, patient, daily, burnRates] = [
-    '{page: {expr: errors > 0%, window: 1min}}',
-    '{page: {expr: errors > 5%, for: 10min}}',
-    '{page: {expr: errors > 0.1%, window: 1d}}',
-    'sre-workbook',
-  ].map(of);
+  const of = (alerts: string, prefix: string) => (name: string) =>
+    measure('alerts-too-late-or-too-often', { alerts })[`${prefix}.${name}`];
+  const [any, patient, daily] = Object.keys(rules).map((rule) => of(JSON.stringify(rules), `alerts.${rule}`));
+  const burnRates = of('sre-workbook', 'alerts');
   expect([any, patient, daily, burnRates].map((each) => each('recall'))).toEqual([1, 0.5, 1, 1]);
   expect([patient, daily, burnRates].map((each) => each('precision'))).toEqual([1, 1, 1]);
   expect(any('precision')).toBeLessThan(0.4);

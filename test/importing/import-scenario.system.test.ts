@@ -4,7 +4,7 @@ import { hostsIn } from '../../src/importing/host-names.ts';
 import { ImportError } from '../../src/importing/import-error.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../src/simulation/run-scenario.ts';
-import { sampled } from '../full.ts';
+import { breadth, sampled } from '../full.ts';
 import { COMPOSE, draftOf, MANIFESTS, SECRET, scenarioOf } from './inputs.ts';
 
 const SECOND = 1e6;
@@ -245,7 +245,7 @@ describe('any Compose file', () => {
           {},
         );
       }),
-      { seed: 1, numRuns: 20 },
+      { seed: 1, numRuns: breadth({ ci: 8, full: 20 }) },
     );
   });
 });

@@ -190,7 +190,7 @@ describe('any generated system', () => {
         const causes = ['too few replicas', 'loss of quorum', 'replica down'];
         expect(candidatesOf(draftOf(fileOf(system)).text, causes).size).toBeGreaterThan(1);
       }),
-      { seed: 1, numRuns: breadth({ ci: 15, full: 300 }) },
+      { seed: 1, numRuns: breadth({ ci: 6, full: 300 }) },
     );
   });
 

@@ -14,7 +14,13 @@ const yamlIn = (name: string): string[] =>
     .map((file) => folder(name) + file);
 
 const schema = jsonSchema();
-const validate = new Ajv({ allErrors: true, allowUnionTypes: true }).compile(schema);
+// To inline and optimize the code of so large a schema takes far longer than all validations.
+const validate = new Ajv({
+  allErrors: true,
+  allowUnionTypes: true,
+  inlineRefs: false,
+  code: { optimize: false },
+}).compile(schema);
 
 type Node = { readonly [key: string]: unknown };
 const objectsIn = (value: unknown): Node[] => {

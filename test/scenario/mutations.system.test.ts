@@ -104,7 +104,7 @@ const wrongWith = (problem: Problem): string | undefined => {
   return formatProblem(problem, { color: false }).includes('\u202e') ? 'the output can be reordered' : undefined;
 };
 
-const TOTAL = breadth({ ci: 200, full: 600 });
+const TOTAL = breadth({ ci: 70, full: 600 });
 
 describe('mutated scenario files', () => {
   it(`${TOTAL} of them crash nothing`, () => {

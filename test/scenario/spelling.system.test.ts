@@ -32,16 +32,19 @@ it.each(sampled(VALID, 40))('%s means the same in another spelling', (file) => {
 
 it('run and the search for remedies say the same of both spellings', () => {
   const clean = `name: x
-duration: 1min
+duration: 20s
+warmup: 10s
 runs: 2
 topology: {nodes: 3}
 services: {db: {kind: replicated-store, consensus: multi-paxos, options: {electionTimeout: 3s..6s}}}
-clients: {probes: {kind: probe, target: db, every: 200ms}}
-faults: [{crash: leader of db, at: 10s, for: 20s}]
+clients: {probes: {kind: probe, target: db, every: 500ms}}
+faults: [{crash: leader of db, at: 2s, for: 15s}]
 `;
   const [one, other] = [clean, inOtherSpelling(clean, () => false)].map((text) => {
     const cwd = folderWith({ 'x.yaml': text });
-    const outputs = ['run', 'compare'].map((command) => fivenines([command, 'x.yaml', '--no-page'], { cwd }).stdout);
+    const outputs = ['run', 'compare'].map(
+      (command) => fivenines([command, 'x.yaml', '--no-page'], { cwd, causes: true }).stdout,
+    );
     return { outputs, summary: JSON.parse(readFileSync(join(cwd, 'reports/x/result.json'), 'utf8')).summary };
   });
   expect(one.outputs[1]).toContain('electionTimeout');

@@ -42,7 +42,8 @@ function unexplainedGap(setting: ConsensusSetting, metric: string): string[] {
   return isExplained([raft, paxos]) || Math.abs(raft - paxos) <= noise ? [] : [`${metric}: ${raft} against ${paxos}`];
 }
 
-it.each(drawSettings(breadth({ ci: 16, full: 200 }), 1))('setting %#', (setting) => {
+// The first eight settings have every fault, transport and read mode.
+it.each(drawSettings(breadth({ ci: 8, full: 200 }), 1))('setting %#', (setting) => {
   expect(metricsOf(scenarioOf(setting, 'raft'), 1)['availability.requests']).toBeGreaterThan(0.5);
   const gaps = ['availability.requests', 'violations', ...LATENCIES].flatMap((each) => unexplainedGap(setting, each));
   expect(gaps, JSON.stringify(setting)).toEqual([]);

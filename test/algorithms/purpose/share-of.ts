@@ -1,4 +1,4 @@
-import { IS_FULL } from '../../full.ts';
+import { breadth } from '../../full.ts';
 
 /**
  * The cases that the `index`th of `count` algorithms runs. In CI the algorithms take turns, so that each has at least one case and
@@ -6,7 +6,7 @@ import { IS_FULL } from '../../full.ts';
  */
 export function shareOf<Case>(cases: readonly Case[], index: number, count: number): Case[] {
   const turns = Math.min(cases.length, count);
-  return cases.filter((_, i) => IS_FULL || i % turns === index % turns);
+  return breadth({ ci: cases.filter((_, i) => i % turns === index % turns), full: [...cases] });
 }
 
 /** The names of the tests that `shareOf` leaves to other algorithms. */

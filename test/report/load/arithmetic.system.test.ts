@@ -1,7 +1,6 @@
 /** The busiest server, its resource and its period, against arithmetic. */
 import { describe, expect, it } from 'vitest';
 import { serviceLoads } from '../../../src/report/load/service-loads.ts';
-import { IS_FULL } from '../../full.ts';
 import { loadsOf, resultOf, users } from './results.ts';
 
 function expectNear(measured: readonly number[], known: readonly number[], within = 0.03): void {
@@ -16,7 +15,7 @@ const raft = (more: string): string => `db: {kind: replicated-store, consensus: 
 const WRITES = 'mix: {write: 100%}, keys: {uniform: 1000}';
 const TIMES = [
   ['simulated', 'duration: 30s\nfastForward: never'],
-  ['extrapolated', 'duration: 2h\nfastForward: always'],
+  ['extrapolated', 'duration: 30min\nfastForward: always'],
 ];
 
 describe('the peak', () => {
@@ -48,7 +47,7 @@ ${users('web', 'diurnal: {low: 30/s, high: 210/s, period: 1d, peak: 15h}')}`);
     expectNear([load.mean], [0.7], 0.04);
   });
 
-  it.runIf(IS_FULL)('is the same in a month as in a day', () => {
+  it('is the same in a month as in a day', () => {
     const [load] = loadsOf(`duration: 30d
 services: {${pool(2, 'serviceTime: {exponential: 10ms}')}}
 ${users('web', 'diurnal: {low: 10/s, high: 150/s}')}`);

@@ -48,8 +48,9 @@ function measure(room: Room) {
   return { served: result.summary.availability.requests?.mean ?? 0, shown: `${first.service} ${resourceName(first)}` };
 }
 
-const CASES = RESOURCES.flatMap((short) =>
-  Array.from({ length: breadth({ ci: 2, full: 10 }) }, (_, seed) => [short, seed] as const),
+/** In CI the resources take turns at the systems with one shortage and with two. */
+const CASES = RESOURCES.flatMap((short, index) =>
+  breadth({ ci: [index % 2], full: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }).map((seed) => [short, seed] as const),
 );
 
 describe('an overloaded system of three tiers', () => {

@@ -3,24 +3,27 @@ import { largestBacklog } from '../../../src/report/findings/backlog.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
 import { causesOf, chain, store, web } from '../../simulation/causes/causes-of.ts';
 
-const briefOf = (text: string) =>
-  renderSummary(causesOf(text, { triesSettings: true }).result, { color: false, width: 80, isBrief: true });
+const briefOf = (text: string, options: Parameters<typeof causesOf>[1] = {}) =>
+  renderSummary(causesOf(text, options).result, { color: false, width: 80, isBrief: true });
 
-/** The worker can take 10 messages a second. */
+const briefWithFixes = (text: string) => briefOf(text, { triesSettings: true });
+
+/** The worker can take 2 messages a second. */
 const queue = (rate: number, retention: string, faults = '') => `duration: 3min
+warmup: 5s
 services:
   jobs: {kind: queue, instances: 1, retention: ${retention}}
-  worker: {kind: pool, instances: 1, concurrency: 1, serviceTime: 100ms, consumes: jobs}
+  worker: {kind: pool, instances: 1, concurrency: 1, serviceTime: 500ms, consumes: jobs}
 clients: {users: {target: jobs, arrivals: {constant: ${rate}/s}}}
 faults: [${faults}]`;
 const STOP = '{stop: worker-1, at: 20s, for: 60s}';
 
 it('offers a longer retention only if the consumers can catch up', () => {
-  const overloaded = briefOf(queue(20, '20s'));
+  const overloaded = briefWithFixes(queue(4, '20s'));
   expect(overloaded).toContain('jobs: messages expired');
   expect(overloaded).not.toContain('retention');
-  expect(briefOf(queue(5, '20s', STOP))).toMatch(
-    /jobs\.retention: \w+, instead of 20s\n.*median time to completion 100 ms →/,
+  expect(briefWithFixes(queue(1, '20s', STOP))).toMatch(
+    /jobs\.retention: \w+, instead of 20s\n.*median time to completion 500 ms →/,
   );
 });
 
@@ -41,7 +44,9 @@ it('names each fault at its time, and both for the time in which either suffices
 
 it('does not offer a canary to a release that has one', () => {
   const canary = '{canary: {steps: [{share: 50%, for: 5min}]}}';
-  const brief = briefOf(web('{poisson: 20/s}', '', `, releases: [{at: 10s, strategy: ${canary}, bad: {errors: 80%}}]`));
+  const brief = briefWithFixes(
+    web('{poisson: 20/s}', '', `, releases: [{at: 10s, strategy: ${canary}, bad: {errors: 80%}}]`),
+  );
   expect(brief).toMatch(/Tested fix\n {2}web\.releases\.0\.analysis: /);
   expect(brief).not.toContain('strategy');
 });
@@ -71,7 +76,7 @@ it('gives a steady loss the length of the run, also beside a short incident', ()
 });
 
 it('does not blame a timeout for a missed objective of latency', () => {
-  const text = briefOf(web('{poisson: 5/s}', 'objective: 99% within 50ms'));
+  const text = briefWithFixes(web('{poisson: 5/s}', 'objective: 99% within 50ms'));
   expect(text).toContain('web: slow response');
 });
 

@@ -91,10 +91,13 @@ faults: [{pause: web-1, at: 20s, for: 30s}]`);
   });
 
   it.each([0, 2, 10])('is the longer of two outages beside a steady loss of %i %%', (percent) => {
-    const text = briefOf(`duration: 2min
+    const text = briefOf(
+      `duration: 2min
 services: {web: {kind: pool, instances: 1, endpoints: {get: {serviceTime: 1ms, errors: ${percent}%}}}}
 clients: {users: {target: web, arrivals: {poisson: 50/s}, timeout: 200ms, retry: none}}
-faults: [{pause: web-1, at: 30s, for: 8s}, {pause: web-1, at: 70s, for: 20s}]`);
+faults: [{pause: web-1, at: 30s, for: 8s}, {pause: web-1, at: 70s, for: 20s}]`,
+      { budget: 0 },
+    );
     expect(secondsIn(text)).toBeCloseTo(20, -0.6);
   });
 });

@@ -55,7 +55,7 @@ describe.skipIf(!hasBrowser)('the page of a counterexample', () => {
   const errors: string[] = [];
   beforeAll(async () => {
     browser = await launchBrowser();
-    long = await pageOf((writeTo) => checkSystem(ring(200), { writeTo }), 'short');
+    long = await pageOf((writeTo) => checkSystem(ring(200), { writeTo, endOnFailure: true }), 'short');
   });
   afterAll(() => browser?.close());
   afterEach(async () => {

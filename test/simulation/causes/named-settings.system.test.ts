@@ -14,6 +14,7 @@ function named(text: string) {
 }
 
 const store = (keys: string, fault: string, client = 'arrivals: {constant: 10/s}'): string => `duration: 15s
+warmup: 5s
 services: {db: {kind: replicated-store, instances: 3, ${keys}}}
 clients: {users: {target: db, ${client}, timeout: 200ms, retry: none}}
 faults: [${fault}]`;
@@ -23,6 +24,7 @@ const SENTINEL = store('product: redis-sentinel, settings: {down-after-milliseco
 
 /** Three tenths of the optional calls take longer than their timeout, and under 1 % longer than four times that. */
 const SLOW_ADS = `duration: 10s
+warmup: 1s
 services:
   web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: ads, required: false, timeout: 50ms, retry: none}]}
   ads: {kind: pool, instances: 1, waitTime: {exponential: 40ms}}
@@ -42,6 +44,7 @@ describe('run names', () => {
 
   it('a mechanism that is off', () => {
     const { rows } = named(`duration: 20s
+warmup: 1s
 controlPlane: off
 services: {web: {kind: pool, instances: 2, serviceTime: 1ms}}
 clients: {users: {target: web, arrivals: {constant: 10/s}, timeout: 1s, retry: none}}
@@ -98,7 +101,8 @@ clients: {users: {target: fn, arrivals: {constant: 10/s}, timeout: 10s, retry: n
   });
 
   it('the deliveries behind dead letters', () => {
-    const { settings } = named(`duration: 40s
+    const { settings } = named(`duration: 20s
+warmup: 5s
 services:
   orders: {kind: queue, instances: 1, maxDeliveries: 2, retryDelay: 1s}
   worker: {kind: pool, instances: 1, serviceTime: 1ms, consumes: orders, calls: [{target: billing}]}

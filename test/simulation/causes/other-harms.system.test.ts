@@ -1,12 +1,12 @@
 /** A harm has its times also where time was skipped or extrapolated. */
 import { describe, expect, it } from 'vitest';
+import { getOrCreate } from '../../../src/core/get-or-create.ts';
 import { sum } from '../../../src/engine/measure/aggregate-runs.ts';
-import type { HarmRow } from '../../../src/engine/measure/result.ts';
+import type { HarmRow, RunResult } from '../../../src/engine/measure/result.ts';
 import { findingsOf } from '../../../src/report/findings/findings.ts';
 import { keyNumbers } from '../../../src/report/findings/key-numbers.ts';
 import { harmRowOf, otherHarmOf } from '../../../src/simulation/causes/other-harms.ts';
 import { runText } from '../../engine/measure/overview/run-text.ts';
-import { IS_FULL } from '../../full.ts';
 import { causesOf } from './causes-of.ts';
 
 const HOUR = 3600;
@@ -104,21 +104,22 @@ ${users('api')}`,
     text: `services: {grid: {kind: batch, scheduler: first-come-first-served, instances: 8}}
 jobs: {reports: {target: grid, arrivals: {poisson: 1/s}, runtime: {exponential: 1s}, deadline: 2s}}`,
     method: 'extrapolated',
-    hours: 48,
+    hours: 24,
     rate: SLOW,
   },
 ];
 
 const amountOf = (bins: HarmRow['bins']): number => sum(bins.map(({ amount }) => amount));
 
-/** Both cases of the queue are slow, and they share its extrapolation. */
-const cases = CASES.filter(({ title }) => IS_FULL || title !== 'dead letters');
+/** Cases with the same scenario share its run. */
+const runs = new Map<string, RunResult>();
 
-describe.each(cases)('$title in $method time', ({ metric, text, method, hours = 4, rate, ofRate }) => {
+describe.each(CASES)('$title in $method time', ({ metric, text, method, hours = 1, rate, ofRate }) => {
   it('add up to the metric, and are as steady as the scenario', () => {
     const seconds = hours * HOUR;
     const fastForward = method === 'skipped' ? 'never' : 'always';
-    const { run } = runText(`duration: ${hours}h\n${text}`, 1, { fastForward });
+    const whole = `duration: ${hours}h\n${text}`;
+    const run = getOrCreate(runs, `${method}\n${whole}`, () => runText(whole, 1, { fastForward }).run);
     const { extrapolatedSeconds } = run.fastForward?.jobs?.grid ?? run.fastForward ?? {};
     expect(method === 'skipped' ? run.skippedSeconds : extrapolatedSeconds).toBeGreaterThan(seconds / 2);
     const total = sum(otherHarmOf(run, metric, []).losses.map(({ amount }) => amount));

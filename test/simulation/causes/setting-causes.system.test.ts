@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { causeTables, listedCauses, shownFixes } from '../../../src/report/findings/cause-tables.ts';
 import { answerWarnings } from '../../../src/report/findings/messages.ts';
-import { IS_FULL } from '../../full.ts';
 import { causesOf, chain, web } from './causes-of.ts';
+
+/** A budget that reaches the likely settings. A test that rules out other settings needs the whole budget. */
+const LIKELY = 0.15;
 
 function settingsOf(text: string, budget = 1) {
   const found = causesOf(text, { triesSettings: true, budget });
@@ -15,15 +17,19 @@ services:
     kind: pool
     instances: 2
     node: {cores: 1}
-    serviceTime: 100ms
+    serviceTime: 500ms
     queue: {limit: 10}
     autoscaler: {horizontal: {cpu: 70%}}
     scaling: {min: 2, max: ${max}, pools: [{name: pods, nodes: nodes of web, provisioning: 5s}]}
 clients:
-  users: {target: web, arrivals: {schedule: [{rate: 10/s}, {at: 1min, rate: 60/s, for: 5min}]}, timeout: 2s, retry: none}`;
+  users: {target: web, arrivals: {schedule: [{rate: 2/s}, {at: 1min, rate: 12/s, for: 5min}]}, timeout: 10s, retry: none}`;
+
+/** The pool of `web` under a steady load, whose loss shows in a short run. */
+const steady = (rate: number, settings: string): string =>
+  web(`{poisson: ${rate}/s}`, 'warmup: 5s', settings).replace('duration: 2min', 'duration: 30s');
 
 describe('the settings among the causes', () => {
-  it.runIf(IS_FULL)('include the maximum of an autoscaler only if the load needs more servers', () => {
+  it('include the maximum of an autoscaler only if the load needs more servers', () => {
     const { values, findings, result } = settingsOf(rush(4));
     expect(values).toEqual({ 'services.web.scaling.max': '4' });
     expect(causeTables(findings, result, false).map(({ rows }) => rows.map(([name]) => name))).toEqual([
@@ -34,7 +40,8 @@ describe('the settings among the causes', () => {
   });
 
   it('say what an autoscaler saw that never acted', () => {
-    const { values, result } = settingsOf(`duration: 12min
+    const { values, result } = settingsOf(
+      `duration: 12min
 services:
   api: {kind: pool, instances: 2, serviceTime: 1ms, calls: [{target: jobs}]}
   jobs: {kind: queue, instances: 1, objective: 99% within 60s}
@@ -49,7 +56,9 @@ services:
     autoscaler: {horizontal: {cpu: 70%}}
     scaling: {min: 2, max: 12, pools: [{name: pods, nodes: nodes of worker, provisioning: 10s}]}
 clients:
-  users: {target: api, arrivals: {schedule: [{rate: 1/s}, {at: 1min, rate: 8/s, for: 4min}]}}`);
+  users: {target: api, arrivals: {schedule: [{rate: 1/s}, {at: 1min, rate: 8/s, for: 4min}]}}`,
+      LIKELY,
+    );
     expect(values['services.worker.autoscaler']).toBe('{horizontal: {cpu: 70%}}');
     // A busy worker computes for 135 of 500 ms.
     expect(answerWarnings(result, [])).toContain(
@@ -73,22 +82,25 @@ repair:
     expect(Object.keys(values)).toEqual(['services.web.healthChecks.queued', 'repair.liveness']);
   });
 
-  it.runIf(IS_FULL)('include the scale-in behind the second phase of a loss', () => {
-    const { values, findings, result } = settingsOf(`duration: 18min
+  it('include the scale-in behind the second phase of a loss', () => {
+    const { values, findings, result } = settingsOf(
+      `duration: 18min
 services:
   front: {kind: pool, instances: 2, serviceTime: 1ms, concurrency: 200, calls: [{target: back}]}
   back:
     kind: pool
     instances: 6
     node: {cores: 1}
-    serviceTime: 200ms
+    serviceTime: 800ms
     queue: {limit: 5}
     autoscaler: {horizontal: {cpu: 70%}}
     scaling: {min: 1, max: 10}
 clients:
-  users: {target: front, arrivals: {poisson: 20/s}, timeout: 2s, retry: none}
+  users: {target: front, arrivals: {poisson: 5/s}, timeout: 8s, retry: none}
 faults:
-  - {name: front outage, stop: nodes of front, at: 1min, for: 7min}`);
+  - {name: front outage, stop: nodes of front, at: 1min, for: 7min}`,
+      LIKELY,
+    );
     expect(values['services.back.autoscaler.horizontal.downWindow']).toBe('5min');
     expect(listedCauses(findings, result)[0]).toMatchObject({
       service: 'front',
@@ -103,7 +115,7 @@ faults:
     ['rateLimit', '{rate: 1/s}'],
     ['shedding', '{expectedWait: 1ms}'],
   ])('include %s: %s of a pool that has room', (key, value) => {
-    const { values } = settingsOf(web('{poisson: 30/s}', '', `, ${key}: ${value}`));
+    const { values } = settingsOf(steady(30, `, ${key}: ${value}`));
     // A retry can find a server whose queue is empty.
     const others = key === 'shedding' ? ['clients.users.retry'] : [];
     expect(Object.keys(values)).toEqual([expect.stringContaining(`services.web.${key}`), ...others]);
@@ -180,7 +192,7 @@ expect: [latency.users.call.p99 < 300ms]`);
       ),
     ],
   ])('include %s', (key, text) => {
-    expect(Object.keys(settingsOf(text).values)).toContain(key);
+    expect(Object.keys(settingsOf(text, LIKELY).values)).toContain(key);
   });
 
   it('leave out a key that is changed along with the one that matters', () => {

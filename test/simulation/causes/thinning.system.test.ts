@@ -51,6 +51,14 @@ function complete(
   return { causes: search.causes() as MeasuredCauses, made };
 }
 
+let unthinned: ReturnType<typeof complete> | undefined;
+
+/** The search of `busy()` whose experiments simulate every request. */
+function wholeSearch(): ReturnType<typeof complete> {
+  unthinned ??= complete(searchOf(busy(), 'requests', { thins: false }));
+  return unthinned;
+}
+
 function firstExperiment(text: string, measure?: string): Experiment {
   const [[first]] = searchOf(text, measure).search.rounds();
   return first;
@@ -67,7 +75,7 @@ describe('thinned experiments', () => {
     expect(causes.causes[0].share).toBeCloseTo(32 / 44, 1);
     expect(causes.causes[0].without).toMatchObject({ isThinned: true, lossRatio: expect.closeTo(12 / 44, 1) });
     expect(causes.experiments.work).toBeLessThan(thinned.run.events);
-    const whole = complete(searchOf(busy(), 'requests', { thins: false }));
+    const whole = wholeSearch();
     expect(made.map(({ removed }) => removed)).toEqual([[], ...whole.made.map(({ removed }) => removed)]);
     expect(causes.experiments.budget).toBeLessThan(whole.causes.experiments.budget / 2);
   });
@@ -130,18 +138,19 @@ describe('experiments simulate every request', () => {
     };
     const { causes, made } = complete(searchOf(busy()), withoutShortOutage);
     expect(made.filter(({ thinned }) => thinned !== undefined)).toEqual([made[0]]);
-    expect(causes.causes).toEqual(complete(searchOf(busy(), 'requests', { thins: false })).causes.causes);
+    expect(causes.causes).toEqual(wholeSearch().causes.causes);
   });
 });
 
 describe('a control whose election takes half as long again', () => {
-  const scenario = scenarioOf(`duration: 4min
+  const scenario = scenarioOf(`duration: 1min
+warmup: 5s
 controlPlane: off
 services:
   web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: db, share: 20%, write: true}]}
   db: {kind: replicated-store, consensus: raft, instances: 3}
 clients: {users: {target: web, arrivals: {poisson: 400/s}, timeout: 200ms, retry: none}}
-faults: [{crash: leader of db, at: 20s, for: 10s}, {stop: web-1, at: 3min, for: 30s}]`);
+faults: [{crash: leader of db, at: 2s, for: 10s}, {stop: web-1, at: 35s, for: 20s}]`);
 
   function passes(faults: number): boolean {
     const own = { ...scenario, faults: scenario.faults.slice(0, faults) };

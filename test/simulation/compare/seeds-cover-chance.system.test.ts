@@ -19,8 +19,9 @@ import { regularizedBeta } from '../../../src/core/maths/regularized-beta.ts';
 import { pairedDifference } from '../../../src/simulation/compare/paired-difference.ts';
 import { LEVEL } from '../../../src/simulation/compare/rank.ts';
 import { runMetrics } from '../../../src/simulation/run-metrics.ts';
+import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { breadth, sampled } from '../../full.ts';
-import { runText } from '../run-text.ts';
+import { runText, scenarioOf } from '../run-text.ts';
 
 const SEEDS = 5;
 const TRIALS = breadth({ ci: 3, full: 20 });
@@ -140,8 +141,9 @@ const FAMILIES: readonly Family[] = [
 ];
 
 function valuesOf(text: string, metric: string, name: string, firstSeed: number, seeds = SEEDS): number[] {
+  const parsed = scenarioOf(text.replaceAll('NAME', name));
   return Array.from({ length: seeds }, (_, i) => {
-    const metrics = runMetrics(runText(text.replaceAll('NAME', name), firstSeed + i));
+    const metrics = runMetrics(runScenario(parsed, firstSeed + i));
     expect(Object.keys(metrics).filter((each) => each.includes(name) || each.includes('users'))).toContain(
       metric.replace('NAME', name),
     );

@@ -6,14 +6,13 @@ import { renderSummary } from '../../../src/report/text/summary.ts';
 import { risksOf } from '../../../src/simulation/compare/remedies/risks.ts';
 import { changedScenario } from '../../../src/simulation/compare/remedies/subject.ts';
 import { variationsAt } from '../../../src/simulation/compare/remedies/varied-settings.ts';
-import { IS_FULL } from '../../full.ts';
 import { causesOf } from '../causes/causes-of.ts';
 import { candidatesOf, searched, subjectOf, system } from '../compare/remedies/search.ts';
 
 const STYLE = { color: false, width: 80, isBrief: true };
 
 const ofRun = (text: string): string => renderSummary(causesOf(text, { triesSettings: true }).result, STYLE);
-const ofCompare = (text: string): string => renderComparison(searched(`name: a\n${text}`), STYLE);
+const ofCompare = (text: string): string => renderComparison(searched(`name: a\n${text}`, 2), STYLE);
 
 /** Each fix of a summary as one line. */
 function fixesIn(summary: string): string[] {
@@ -25,13 +24,15 @@ function fixesIn(summary: string): string[] {
 }
 
 /** The most frequent of four keys has 12/25 of the 30 requests a second, which need 100 ms each: 1.44 cores. */
-const HOT_KEY = `duration: 40s
+const HOT_KEY = `duration: 20s
+warmup: 5s
 runs: 1
 services: {web: {kind: pool, instances: 8, node: {cores: 1}, serviceTime: 100ms, balancer: ring-hash}}
 clients: {users: {target: web, arrivals: {poisson: 30/s}, keys: {zipf: 1, count: 4}, timeout: 2s, retry: none}}`;
 
 /** The burst needs 3.8 cores, and ends before a new server is ready. */
 const BURST = `duration: 2min
+warmup: 5s
 runs: 1
 services:
   web:
@@ -45,13 +46,14 @@ services:
 clients: {users: {target: web, arrivals: {schedule: [{rate: 1/s}, {at: 20s, rate: 10/s, for: 30s}]}, retry: none}}`;
 
 const TWO_ZONES = `duration: 30s
+warmup: 5s
 runs: 1
 topology: {zones: [a, b]}
 services: {db: {kind: replicated-store, consensus: raft, instances: 3}}
 clients: {users: {target: db, from: b, arrivals: {constant: 5/s}, timeout: 3s}}
 faults: [{outage: zone a, at: 5s, for: 20s}]`;
 
-const LONG_JOBS = `duration: 2h
+const LONG_JOBS = `duration: 1h
 runs: 1
 services:
   jobs: {kind: queue, instances: 1, ackTimeout: 1h, objective: 99% within 9min}
@@ -68,20 +70,14 @@ clients: {submit: {target: jobs, arrivals: {poisson: 1/min}}}`;
 describe.each([
   ['run', ofRun],
   ['compare', ofCompare],
-])('%s', (command, summaryOf) => {
-  /** A whole search for remedies in these scenarios takes up to a minute. */
-  const isSlow = command === 'compare' && !IS_FULL;
+])('%s', (_, summaryOf) => {
+  it('keeps the hash for a hot key, and says what the hot server is offered and what affinity is left', () => {
+    const summary = summaryOf(HOT_KEY);
+    expect(summary).toMatch(/one server of web is offered (1\.[3-9]|2(\.\d)?) cores/);
+    expect(fixesIn(summary)[0]).toMatch(/^web\.balancer: bounded-load-hash.*key affinity 100 % → \d\d %/);
+  });
 
-  it.skipIf(isSlow)(
-    'keeps the hash for a hot key, and says what the hot server is offered and what affinity is left',
-    () => {
-      const summary = summaryOf(HOT_KEY);
-      expect(summary).toMatch(/one server of web is offered (1\.[3-9]|2(\.\d)?) cores/);
-      expect(fixesIn(summary)[0]).toMatch(/^web\.balancer: bounded-load-hash.*key affinity 100 % → \d\d %/);
-    },
-  );
-
-  it.skipIf(isSlow)('gives the fewest servers that lose nothing, with their cost', () => {
+  it('gives the fewest servers that lose nothing, with their cost', () => {
     const fix = fixesIn(summaryOf(BURST)).find((each) => each.includes('scaling.min'));
     expect(fix).toMatch(/scaling\.min: 4\b.*no failures; \+\$[\d,]+ a year/);
   });
@@ -90,7 +86,7 @@ describe.each([
     expect(fixesIn(summaryOf(TWO_ZONES))[0]).toMatch(/^topology\.zones: \[a, b, c\]/);
   });
 
-  it.skipIf(isSlow)('names a scale-in that cuts off jobs, and the time to drain', () => {
+  it('names a scale-in that cuts off jobs, and the time to drain', () => {
     const summary = summaryOf(LONG_JOBS);
     expect(summary).toContain('worker: scale-in cut off work in progress');
     expect(fixesIn(summary)[0]).toMatch(/^worker\.drain: 8min/);
@@ -99,6 +95,7 @@ describe.each([
   it('puts a third replica before a weaker guarantee', () => {
     const fixes = fixesIn(
       summaryOf(`duration: 40s
+warmup: 5s
 runs: 1
 services: {db: {kind: replicated-store, instances: 2, replication: primary-backup, options: {minBackups: 1}}}
 clients: {probes: {kind: probe, target: db, every: 500ms}}
@@ -185,6 +182,7 @@ it.each([
 it('compare looks behind a full connection pool, and finds the cores of the slow service', () => {
   const fixes = fixesIn(
     ofCompare(`duration: 30s
+warmup: 5s
 runs: 1
 services:
   web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 200, calls: [{target: db, maxConnections: 4, connectionTimeout: 1s}]}
@@ -198,6 +196,7 @@ it('compare does not shrink a fix to the size that only just recovers', () => {
   // The burst needs 5.6 cores. Six servers lose nothing, and two work off their queues before the end.
   const { trials } = searched(`name: a
 duration: 80s
+warmup: 5s
 runs: 1
 services: {web: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 400ms, queue: 100, autoscaler: {horizontal: {cpu: 60%}}, scaling: {min: 1, max: 15}}}
 clients: {users: {target: web, arrivals: {schedule: [{rate: 2.4/s}, {at: 10s, rate: 14/s, for: 15s}]}, timeout: 2s, retry: none}}`).remedies;

@@ -8,6 +8,7 @@ import { header } from '../../../src/report/comparison/render-comparison-page.ts
 import { renderComparison } from '../../../src/report/text/comparison.ts';
 import { assembleResult } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import { sampled } from '../../full.ts';
 import { scenarioOf } from '../run-text.ts';
 
 function resultOf(text: string): Result {
@@ -163,26 +164,37 @@ clients:
   });
 });
 
+/** `npm run validate -- settling` measures all of these queues. */
 describe('textbook queues', () => {
   const trial = { warmupSeconds: 30, durationSeconds: 120, seeds: 40 };
 
-  it.each([
-    textbookQueue('M/M/1', 0.97, 1),
-    textbookQueue('M/M/8', 0.97, 1),
-    textbookQueue('M/D/1', 0.97, 1),
-    textbookQueue('M/G/1', 0.9, 1),
-  ])('flags $name, whose mean is too low', (queue) => {
+  it.each(
+    sampled(
+      [
+        textbookQueue('M/M/1', 0.97, 1),
+        textbookQueue('M/M/8', 0.97, 1),
+        textbookQueue('M/D/1', 0.97, 1),
+        textbookQueue('M/G/1', 0.9, 1),
+      ],
+      4,
+    ),
+  )('flags $name, whose mean is too low', (queue) => {
     const { bias, verdicts } = measureQueue(queue, trial);
     expect(bias).toBeGreaterThan(0.1);
     expect(verdicts(5)).not.toContain(undefined);
   });
 
-  it.each([
-    textbookQueue('M/M/1', 0.5, 1),
-    textbookQueue('M/M/8', 0.8, 1),
-    textbookQueue('M/D/1', 0.8, 0.1),
-    textbookQueue('M/G/1', 0.5, 0.1),
-  ])('does not flag $name, whose mean is right', (queue) => {
+  it.each(
+    sampled(
+      [
+        textbookQueue('M/M/1', 0.5, 1),
+        textbookQueue('M/M/8', 0.8, 1),
+        textbookQueue('M/D/1', 0.8, 0.1),
+        textbookQueue('M/G/1', 0.5, 0.1),
+      ],
+      4,
+    ),
+  )('does not flag $name, whose mean is right', (queue) => {
     const { bias, error, verdicts } = measureQueue(queue, trial);
     expect(Math.abs(bias)).toBeLessThan(3 * error);
     expect(verdicts(5).filter(Boolean)).toEqual([]);

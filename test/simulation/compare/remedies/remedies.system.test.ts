@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { mean } from '../../../../src/engine/measure/aggregate-runs.ts';
 import { answerSentence } from '../../../../src/report/comparison/headline.ts';
 import { renderComparison } from '../../../../src/report/text/comparison.ts';
+import { measureRun } from '../../../../src/simulation/compare/measure-run.ts';
 import { judgeTrial } from '../../../../src/simulation/compare/remedies/judge-trial.ts';
 import { IncidentSearch } from '../../../../src/simulation/compare/remedies/search-by-incidents.ts';
 import {
@@ -9,10 +11,16 @@ import {
   planEstimates,
   USUAL_GOAL,
 } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
-import { withoutSlow } from '../../../full.ts';
 import { assembled, candidatesOf, searched, subjectOf, system } from './search.ts';
 
-const CRASH = system(
+/** `system` with a short warm-up, unless `rest` has one. */
+const warmed = (services: string, client: string, rest = ''): string =>
+  system(services, client, rest.includes('warmup') ? rest : `warmup: 5s\n${rest}`);
+
+/** A search with this budget has a seventh of the usual work for its runs. */
+const BUDGET = 2;
+
+const CRASH = warmed(
   'web: {kind: pool, instances: 3, serviceTime: 5ms}',
   'target: web, arrivals: {poisson: 20/s}, timeout: 1s, retry: none',
   'faults: [{crash: web-1, at: 5s, for: 20s}]',
@@ -22,7 +30,7 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ['health checks for web', CRASH],
   [
     'least-connections balancing for web',
-    system(
+    warmed(
       'web: {kind: pool, instances: 4, node: {cores: 1}, serviceTime: 50ms}',
       'target: web, arrivals: {poisson: 40/s}, timeout: 1s, retry: none',
       'faults: [{slow-cpu: web-1, factor: 5, at: 2s, for: 25s}]',
@@ -30,7 +38,7 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ],
   [
     'a retry budget of 10 % for calls to web',
-    system(
+    warmed(
       'web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: 80ms}',
       'target: web, arrivals: {poisson: 12/s}, attemptTimeout: 1s, retry: {attempts: 4, budget: unlimited, limitLast: true}',
       'faults: [{slow-cpu: nodes of web, factor: 10, at: 2s, for: 4s}]',
@@ -38,7 +46,7 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ],
   [
     'faster failover of db',
-    system(
+    warmed(
       'db: {kind: replicated-store, consensus: raft, instances: 3, options: {electionTimeout: 8s..9s}}',
       'target: db, arrivals: {poisson: 5/s}, timeout: 1s',
       'warmup: 20s\nfaults: [{crash: leader of db, at: 5s, for: 1min}]',
@@ -46,7 +54,7 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ],
   [
     'db spread over zones',
-    system(
+    warmed(
       'db: {kind: replicated-store, consensus: raft, instances: 3, zones: [a]}',
       'target: db, from: [b], arrivals: {poisson: 5/s}',
       'topology: {zones: [a, b, c]}\nfaults: [{outage: zone a, at: 5s, for: 20s}]',
@@ -54,14 +62,14 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ],
   [
     'connection pools for api of 3 times the size',
-    system(
+    warmed(
       'web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 99, calls: [{target: api, maxConnections: 1, timeout: 1s}]}, api: {kind: pool, instances: 1, waitTime: 100ms, concurrency: 99}',
       'target: web, arrivals: {poisson: 20/s}, retry: none',
     ),
   ],
   [
     'ten times the capacity of jobs',
-    system(
+    warmed(
       'api: {kind: pool, instances: 1, serviceTime: 3ms, calls: [{target: jobs}]}, jobs: {kind: queue, instances: 1, capacity: 20}, worker: {kind: pool, instances: 2, serviceTime: 20ms, consumes: jobs}',
       'target: api, arrivals: {poisson: 10/s}, timeout: 1s',
       'faults: [{stop: nodes of worker, at: 5s, for: 15s}]',
@@ -69,7 +77,7 @@ const KNOWN: readonly (readonly [remedy: string, scenario: string])[] = [
   ],
   [
     'a connect timeout of 2 s for calls to db',
-    system(
+    warmed(
       'web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 99, calls: [{target: db, write: true, maxConnections: 5, dns: {ttl: 1s}}]}, db: {kind: replicated-store, replication: primary-backup, instances: 2, options: {acknowledge: asynchronous}}',
       'target: web, arrivals: {poisson: 5/s}, retry: none',
       'faults: [{crash: leader of db, at: 2s}]',
@@ -86,23 +94,22 @@ const merged = (file: unknown, pasted: unknown): unknown =>
     : pasted;
 
 describe('the search for remedies by runs', () => {
-  it.each(withoutSlow(KNOWN, /least-connections|retry budget|capacity of jobs|connect timeout|connection pools/))(
-    'finds %s, and its YAML gains on other seeds too',
-    (name, text) => {
-      const { trials, spent } = searched(text).remedies;
-      expect(trials.find((trial) => trial.name === name)?.verdict).toBe('remedy');
-      expect(spent).toBeLessThanOrEqual(8);
-      const availability = (file: unknown): number =>
-        searched(`${stringify(file)}seed: 77\nruns: 3\n`, 8, 3).variants[0].means[0]?.mean ?? 0;
-      const before = availability(parse(text));
-      for (const { yaml } of trials.filter((trial) => trial.verdict === 'remedy' && trial.gain.mean > 0.2 * trial.loss))
-        expect(availability(merged(parse(text), parse(yaml))), yaml).toBeGreaterThan(before);
-    },
-  );
+  it.each(KNOWN)('finds %s, and its YAML gains on other seeds too', (name, text) => {
+    const { metric, trials, spent } = searched(text, BUDGET).remedies;
+    expect(trials.find((trial) => trial.name === name)?.verdict).toBe('remedy');
+    expect(spent).toBeLessThanOrEqual(BUDGET);
+    const availability = (file: unknown): number => {
+      const { scenario } = subjectOf(stringify(file));
+      return mean([77, 78, 79].map((seed) => measureRun(scenario, seed)!.metrics[metric]));
+    };
+    const before = availability(parse(text));
+    for (const { yaml } of trials.filter((trial) => trial.verdict === 'remedy' && trial.gain.mean > 0.2 * trial.loss))
+      expect(availability(merged(parse(text), parse(yaml))), yaml).toBeGreaterThan(before);
+  });
 
   it('names a change that does harm, and does not list it as a remedy', () => {
     const comparison = searched(
-      system(
+      warmed(
         'web: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 100ms, queue: 2}',
         'target: web, arrivals: {poisson: 15/s}, timeout: 1s, retry: none',
       ),
@@ -135,7 +142,7 @@ describe('the search for remedies by runs', () => {
 
   it('improves the metric of an expectation that the scenario misses', () => {
     const text = `${KNOWN[1][1].replace('timeout: 1s', 'timeout: 5min')}\nexpect: [latency.users.call.p90 < 1s]`;
-    const { metric, trials } = searched(text).remedies;
+    const { metric, trials } = searched(text, BUDGET).remedies;
     expect([metric, trials[0].verdict]).toEqual(['latency.users.call.p90', 'remedy']);
   });
 });
@@ -163,7 +170,7 @@ describe('the candidates', () => {
     ['topology: {nodes: 4}', ', nodes: n1..n2', ['services.web.nodes=[n1, n2, n3]']],
     ['', ', instances: 2', ['services.web.instances=3']],
   ])('add a server to %s%s', (topology, placement, settings) => {
-    const text = system(
+    const text = warmed(
       `web: {kind: pool, serviceTime: 1ms${placement}}`,
       'target: web, arrivals: {poisson: 1/s}',
       topology,

@@ -20,6 +20,7 @@ it('a search for remedies names the causes that a run names, and derives its can
 it('does not list a pruned combination again when a larger one is pruned down to it', () => {
   const { remedies } = searched(`name: a
 duration: 30s
+warmup: 1s
 runs: 3
 services:
   web: {kind: pool, instances: 2, serviceTime: 1ms, calls: [{target: cart, timeout: 500ms}]}
@@ -71,7 +72,7 @@ it('has the causes of the lost writes that it improves', () => {
   const text = system(
     'db: {kind: replicated-store, replication: primary-backup, instances: 2, options: {acknowledge: asynchronous, selfFencing: false}}',
     'target: db, arrivals: {poisson: 10/s}, mix: {write: 100%}, timeout: 2s',
-    'runs: 1\nfaults: [{partition: [db-1, db-2], at: 5s, for: 8s}, {crash: db-1, at: 12s, for: 10s}]',
+    'runs: 1\nwarmup: 5s\nfaults: [{partition: [db-1, db-2], at: 5s, for: 8s}, {crash: db-1, at: 12s, for: 10s}]',
   );
   const { metric, causes } = searched(text, 8, 3).remedies;
   expect(causes).toMatchObject({ measure: metric, causes: [{ form: 'together' }] });

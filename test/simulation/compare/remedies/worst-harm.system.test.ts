@@ -6,8 +6,10 @@ import { renderComparison } from '../../../../src/report/text/comparison.ts';
 import { groupOf } from '../../../../src/simulation/compare/remedies/assemble-remedies.ts';
 import { IncidentSearch } from '../../../../src/simulation/compare/remedies/search-by-incidents.ts';
 import { followPlan, USUAL_GOAL } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
-import { IS_FULL, withoutSlow } from '../../../full.ts';
 import { assembled, searched, subjectOf, system } from './search.ts';
+
+/** `system` with a short warm-up. */
+const warmed = (services: string, client: string, rest = ''): string => system(services, client, `warmup: 5s\n${rest}`);
 
 const USERS = 'arrivals: {poisson: 20/s}, timeout: 1s, retry: none';
 
@@ -15,7 +17,7 @@ const CURES: readonly (readonly [remedy: string, metric: string, scenario: strin
   [
     '2 worker servers',
     'queues.jobs.attained',
-    system(
+    warmed(
       'jobs: {kind: queue, instances: 1, objective: 99% within 2s}, worker: {kind: pool, instances: 1, node: {cores: 1}, serviceTime: 45ms, consumes: jobs}',
       `target: jobs, ${USERS}`,
       'faults: [{stop: nodes of worker, at: 2s, for: 4s}]',
@@ -24,7 +26,7 @@ const CURES: readonly (readonly [remedy: string, metric: string, scenario: strin
   [
     'synchronous replication for db',
     'stores.db.lostWrites',
-    system(
+    warmed(
       'db: {kind: replicated-store, replication: primary-backup, instances: 2, options: {acknowledge: asynchronous}}',
       `target: db, mix: {write: 100%}, ${USERS}`,
       'faults: [{partition: [db-1, db-2], at: 5s, for: 3s}, {crash: leader of db, at: 7s, for: 1min}]',
@@ -44,7 +46,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     '2 replicas of each block of files',
     'files.files.blocksLost',
-    system(
+    warmed(
       'files: {kind: file-system, instances: 6, blocks: 60, replicas: 1}',
       'target: files, arrivals: {poisson: 1/s}',
       'faults: [{wipe: files-5, at: 5s, for: 1s}]',
@@ -53,7 +55,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     'a retry budget of 10 % for calls to web',
     'answeredAtEnd',
-    system(
+    warmed(
       'web: {kind: pool, instances: 2, node: {cores: 1}, serviceTime: 80ms}',
       'target: web, arrivals: {poisson: 14/s}, timeout: 3s, attemptTimeout: 500ms, retry: {attempts: 4, budget: unlimited, limitLast: true}',
       'faults: [{slow-cpu: nodes of web, factor: 10, at: 4s, for: 3s}]',
@@ -62,7 +64,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     '4 request slots per web server',
     'availability.requests',
-    system(
+    warmed(
       'web: {kind: pool, instances: 2, serviceTime: 1ms, concurrency: 1, calls: [{target: db, write: true}]}, db: {kind: replicated-store, replication: primary-backup, instances: 2}',
       `target: web, ${USERS}`,
       'faults: [{slow-disk: leader of db, factor: 150, at: 5s, for: 1min}]',
@@ -71,7 +73,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     'a longer preStop for the releases of web',
     'availability.requests',
-    system(
+    warmed(
       'web: {kind: pool, instances: 2, spares: 1, serviceTime: 1ms, startUp: {readiness: 4s}, balancers: {discovery: 2s}, releases: [{at: 1s, strategy: {rolling: {surge: 1, unavailable: 0}}, preStop: 0s}]}',
       `target: web, ${USERS}`,
     ),
@@ -79,7 +81,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     'slow start for the new web servers',
     'availability.requests',
-    system(
+    warmed(
       'web: {kind: pool, instances: 2, spares: 1, node: {cores: 1}, serviceTime: 50ms, startUp: {readiness: 0s, length: 20s, slowdown: 8}, operations: [{at: 2s, scale: 3}]}',
       `target: web, ${USERS}`,
     ),
@@ -87,7 +89,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     'smaller connection pools for api',
     'availability.requests',
-    system(
+    warmed(
       'web: {kind: pool, instances: 2, serviceTime: 1ms, concurrency: 99, calls: [{target: api, maxConnections: 20}]}, api: {kind: pool, instances: 1, waitTime: 100ms, concurrency: 99, maxConnections: 4}',
       `target: web, ${USERS}`,
     ),
@@ -95,7 +97,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
   [
     '2 times the cores for web, which is scaled down to 1',
     'answeredAtEnd',
-    system(
+    warmed(
       'web: {kind: pool, instances: 3, node: {cores: 1}, serviceTime: 70ms, operations: [{at: 5s, scale: 1}]}',
       `target: web, ${USERS}`,
     ),
@@ -103,18 +105,15 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
 ];
 
 describe('the search for remedies', () => {
-  it.each(withoutSlow(CURES, /worker servers|synchronous|request slots|retry budget|slow start|cores|replicas/))(
-    'finds %s, for %s',
-    (name, metric, text) => {
-      const { remedies } = searched(text);
-      const found = remedies.trials.map((trial) => `${groupOf(trial)}: ${trial.name}`);
-      expect([remedies.metric, found]).toEqual([metric, expect.arrayContaining([`remedy: ${name}`])]);
-    },
-  );
+  it.each(CURES)('finds %s, for %s', (name, metric, text) => {
+    const { remedies } = searched(text, 2);
+    const found = remedies.trials.map((trial) => `${groupOf(trial)}: ${trial.name}`);
+    expect([remedies.metric, found]).toEqual([metric, expect.arrayContaining([`remedy: ${name}`])]);
+  });
 
   it('lists apart what redefines success or assumes faster people, and calls neither the best remedy', () => {
     const comparison = searched(
-      system(
+      warmed(
         'web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: pay}]}, pay: {kind: external, outages: [{at: 5s, for: 1min}]}',
         `target: web, ${USERS}`,
       ),
@@ -124,7 +123,7 @@ describe('the search for remedies', () => {
     const text = renderComparison(comparison, { color: false, width: 80, isBrief: true });
     expect(text).toMatch(/web\.calls\.pay \(required: false, .*degrades responses/s);
     const { trials } = searched(
-      system(
+      warmed(
         'web: {kind: pool, instances: 1, serviceTime: 1ms}',
         `target: web, ${USERS}`,
         'faults: [{crash: web-1, mtbf: 8s, repair: 6s}]',
@@ -136,7 +135,7 @@ describe('the search for remedies', () => {
   it('does not call it a remedy to keep a planned change from finishing', () => {
     const verdictWith = (duration: string) =>
       searched(
-        system(
+        warmed(
           'web: {kind: pool, instances: 2, serviceTime: 1ms}',
           'target: web, arrivals: {poisson: 5/s}, timeout: 1s, retry: none',
           'maintenance: {reboot: {nodes: nodes of web, at: 1s, takes: 20s, unavailable: 2}}',
@@ -152,17 +151,17 @@ describe('a combination', () => {
     'web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: api}, {target: ads}]}, api: {kind: pool, instances: 1, serviceTime: 1ms}, ads: {kind: pool, instances: 1, serviceTime: 1ms}';
 
   it('keeps only the parts that runs show to gain', () => {
-    const text = system(SERVICES, `target: web, ${USERS}`, 'faults: [{crash: web-1 and api-1, at: 5s, for: 20s}]');
+    const text = warmed(SERVICES, `target: web, ${USERS}`, 'faults: [{crash: web-1 and api-1, at: 5s, for: 20s}]');
     const [best] = searched(text, 12).remedies.trials;
     expect([best.name, best.untestedParts]).toEqual(['redundancy for web and api (a combination)', undefined]);
     expect(best.yaml).not.toContain('ads');
   });
 
-  it.runIf(IS_FULL)('keeps only the parts that an estimate shows to gain, and is announced without the others', () => {
+  it('keeps only the parts that an estimate shows to gain, and is announced without the others', () => {
     const faults = ['web', 'api'].map(
       (name) => `{crash: each node of ${name}, mtbf: {exponential: 20d}, repair: 10min}`,
     );
-    const text = system(SERVICES, 'kind: probe, target: web, every: 10s, retry: none', `faults: [${faults}]`);
+    const text = warmed(SERVICES, 'kind: probe, target: web, every: 10s, retry: none', `faults: [${faults}]`);
     const subject = subjectOf(text.replace('30s', '90d'));
     const search = new IncidentSearch(subject, 8, undefined);
     const announced: string[] = [];
