@@ -20,8 +20,10 @@ export function forbidAsync<T>(plugins: readonly string[], work: () => T): T {
   if (plugins.length === 0 || programs.size > 0) return work();
   let found: string | undefined;
   const hook = createHook({
-    init(_id, type) {
+    init(_id, type, _trigger, resource) {
       if (found !== undefined || !(type in RESOURCES)) return;
+      // An async node makes very many promises in its own realm, and a stack trace costs more than the promise.
+      if (type === 'PROMISE' && !(resource instanceof Promise)) return;
       const place = pluginFrames(plugins, new Error().stack ?? '')[0]?.place;
       if (place !== undefined) found = `${place}: a plug-in ${RESOURCES[type]} during a run`;
     },
