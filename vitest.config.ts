@@ -1,8 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { affectedTests } from './test/affected-tests.ts';
+import { BudgetReporter } from './test/budget/budget-reporter.ts';
+import { HeaviestFirst } from './test/budget/heaviest-first.ts';
+import { V8_FLAGS } from './test/v8-flags.ts';
 
 /**
  * Tests that change what the others in their process would see: they register algorithms, watch functions of Node, or plug
@@ -37,43 +39,6 @@ const ALONE = [
   'playground/{lab-claims,own-properties}',
   'simulation/shortcuts/incidents/planted-state',
 ];
-/** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
-const LONGEST = [
-  'docs',
-  'bench/combinations/combinations',
-  'bench/estimates/campaign',
-  'cli/on-a-terminal',
-  'playground/lab-editor-page',
-  'shipped-scenarios',
-  'playground/lab-claims',
-  'algorithms/purpose/purpose',
-  'bench/work',
-  'cli/go',
-  'host/library/installed-package',
-  'cli/compare-algorithms',
-  'cli/unused-input',
-  'simulation/shortcuts/incidents/ordinary-years',
-  'bench/validation/references',
-  'cli/grade',
-  'playground/rule-lab-page',
-  'simulation/compare/seeds-cover-chance',
-  'simulation/compare/remedies/remedies',
-  'host/gallery/scenario-index',
-  'simulation/shortcuts/incidents/arithmetic',
-  'simulation/compare/remedies/worst-harm',
-  'service-kinds/cache/warm-start',
-  'service-kinds/replicated-store/routing',
-].map((name) => `/test/${name}.system.test.ts`);
-
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => {
-      const place = LONGEST.findIndex((name) => moduleId.endsWith(name));
-      return place < 0 ? LONGEST.length : place;
-    };
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
-  }
-}
 
 const ROOT = import.meta.dirname;
 const [SRC, DIST] = ['src', 'dist'].map((name) => join(ROOT, name));
@@ -94,21 +59,12 @@ const compiled: Plugin = {
   },
 };
 
-/** A seventh of the time went to collecting garbage. All cores are busy, so that helping threads are only waited for. */
-const COLLECTOR_FLAGS = [
-  '--single-threaded-gc',
-  '--min-semi-space-size=48',
-  '--max-semi-space-size=48',
-  '--initial-old-space-size=512',
-];
-
 const shared = {
   pool: 'forks',
-  // A test process spreads its time over all functions of the simulator, and returns to them again and again.
-  execArgv: ['--no-flush-bytecode', ...COLLECTOR_FLAGS],
+  execArgv: [...V8_FLAGS],
   // Block coverage would stay on after a `checkSystem`, and slow down the simulations of later files.
   env: { FIVENINES_COVERAGE: 'off' },
-  setupFiles: ['test/register-kinds.ts'],
+  setupFiles: ['test/budget/measure-file.ts', 'test/register-kinds.ts'],
   testTimeout: 900_000,
   hookTimeout: 900_000,
   // The default of one second depends on the machine's load.
@@ -121,7 +77,7 @@ const project = (test: TestProjectInlineConfiguration['test']) => ({
   test: { ...shared, ...test },
 });
 
-/** `--mode quick` and `--mode system` each select one suite. In any other mode every file can be run; `full` also sets `IS_FULL`. */
+/** `--mode quick` and `--mode system` each select one suite. In any other mode every file can be run; `full` also widens the sweeps. */
 function projectsOf(mode: string) {
   // Test processes inherit it. An npm script cannot set a variable in every shell.
   if (mode === 'full') process.env.FULL_TESTS = '1';
@@ -135,7 +91,7 @@ function projectsOf(mode: string) {
       include: filesOf(['**/*']),
       exclude: [...filesOf(ALONE), ...exclude],
       isolate: false,
-      setupFiles: ['test/guard-registries.ts'],
+      setupFiles: ['test/budget/measure-file.ts', 'test/guard-registries.ts'],
     }),
   ];
 }
@@ -146,6 +102,8 @@ export default defineConfig(({ mode }) => ({
   test: {
     // System tests often wait for processes, browsers and disks. Quick tests do not, and each process has to warm up.
     maxWorkers: availableParallelism() + (mode === 'quick' ? 0 : 1),
+    // The long suites show their progress. A run at full breadth has no budget.
+    reporters: [mode === 'quick' ? 'minimal' : 'default', ...(mode === 'full' ? [] : [new BudgetReporter()])],
     globalSetup: 'test/prepare.ts',
     watchTriggerPatterns: [
       {
@@ -160,7 +118,7 @@ export default defineConfig(({ mode }) => ({
       exclude: ['dist/program/**'],
       reporter: ['text-summary', 'html'],
     },
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: HeaviestFirst },
     projects: projectsOf(mode),
   },
 }));

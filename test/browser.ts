@@ -1,6 +1,7 @@
 /** The browser of the tests. Chromium's headless shell has the same engine as Chromium, and needs about half of the CPU time. */
 import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
+import { countProcess } from './budget/work-log.ts';
 
 const CANDIDATES = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'];
 
@@ -20,6 +21,7 @@ export async function launchBrowser(): Promise<Browser> {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {
     const context = await newContext(options);
+    context.on('page', countProcess);
     context.setDefaultTimeout(WAIT_MS_MAX);
     return context;
   };

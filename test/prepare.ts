@@ -26,5 +26,7 @@ export function setup(project: TestProject): () => void {
   // What tests and their processes leave behind comes to hundreds of megabytes.
   const folder = mkdtempSync(join(tmpdir(), 'fivenines-'));
   process.env.TMPDIR = folder;
+  const counter = JSON.stringify(join(import.meta.dirname, 'budget/count-work.cjs'));
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${counter}`;
   return () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 }

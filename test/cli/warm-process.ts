@@ -6,6 +6,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, readSync, truncateSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { V8_FLAGS } from '../v8-flags.ts';
 
 export interface Ended {
   /** null if the process itself ended. It then takes no further calls. */
@@ -26,7 +27,7 @@ export function startWarmProcess(main: string): WarmProcess {
   execFileSync('mkfifo', pipes);
   const handles = outputs.map((file) => openSync(file, 'a'));
   const server = join(import.meta.dirname, 'warm-server.mjs');
-  spawn(process.execPath, [server, main, ...pipes], { stdio: ['ignore', ...handles] }).unref();
+  spawn(process.execPath, [...V8_FLAGS, server, main, ...pipes], { stdio: ['ignore', ...handles] }).unref();
   for (const handle of handles) closeSync(handle);
   const calls = openSync(pipes[0], 'w');
   const replies = openSync(pipes[1], 'r');

@@ -30,6 +30,12 @@ export const PRIORITY = { machine: 0, workload: 1, fault: 2, measure: 3 } as con
 
 const UNNAMED: EventKind = { name: 'event' };
 
+/** The project's tests define this function, to keep the sum of their simulated events within a budget. */
+const countEvents: ((events: number) => void) | undefined = Reflect.get(
+  globalThis,
+  Symbol.for('fivenines.countEvents'),
+);
+
 /** With a fraction on a clock, sums of times are inexact, and a timer can fire just before the deadline that its handler tests. */
 function requireWhole(time: Micros): void {
   if (Math.floor(time) !== time) throw new RangeError(`the kernel counts whole microseconds, and was given ${time}`);
@@ -124,6 +130,7 @@ export class Kernel {
       handlers[handler](a, b, payload);
     }
     if (!this.stopped && this.events < last && this.now < until) this.now = until;
+    countEvents?.(this.events - before);
     return this.events - before;
   }
 
