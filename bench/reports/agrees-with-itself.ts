@@ -11,12 +11,12 @@ const RUNS = 3;
 
 export const subjectOfReport = (number: number): Subject => (number % 3 === 0 ? wholeSubject : smallSubject)(number);
 
-/** The checks of the run that is drawn. `number` chooses whether it is fast-forwarded. */
-export function drawnRunAgrees({ source }: Subject, number: number): Finding[] {
+/** The checks of the run that is drawn. `number` chooses whether it is fast-forwarded. `causeBudget`: as `--cause-budget`. */
+export function drawnRunAgrees({ source }: Subject, number: number, causeBudget = 1): Finding[] {
   const scenario = scenarioWith(source, { runs: 1, fastForward: number % 3 === 1 ? 'always' : 'never' });
   const requests: UserRequest[] = [];
   const runs = makeRuns(scenario, true, requests);
-  const result = resultOf(scenario, runs, 1);
+  const result = resultOf(scenario, runs, causeBudget);
   const hasAllRequests = runs[0].skippedSeconds === 0 && !runs[0].fastForward?.extrapolatedSeconds;
   return [
     ...(hasAllRequests ? failuresFitIncidents(result, requests) : []),

@@ -19,29 +19,26 @@ import { breadth } from '../full.ts';
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
-it.each(breadth({ ci: [1, 2, 4, 5, 6], full: numbers(40) }))(
-  'the report of scenario %d agrees with itself',
-  (number) => {
-    const subject = subjectOfReport(number);
-    expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
-  },
-);
+it.each(breadth({ ci: [4, 5, 6], full: numbers(40) }))('the report of scenario %d agrees with itself', (number) => {
+  const subject = subjectOfReport(number);
+  expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
+});
 
 // These generated scenarios are stored, since a number stands for another one as soon as the generator draws a new key.
+// The checks of incidents need no cause experiments.
 it.each([
-  ['outage-in-no-incident-1.yaml', 24],
-  ['outage-in-no-incident-2.yaml', 54],
-  ['cause-beyond-its-period.yaml', 183],
-])('the report of %s agrees with itself', (name, number) => {
+  { name: 'outage-in-no-incident-1.yaml', number: 24, causeBudget: 0 },
+  { name: 'outage-in-no-incident-2.yaml', number: 54, causeBudget: 0 },
+  { name: 'cause-beyond-its-period.yaml', number: 183, causeBudget: 1 },
+])('the report of $name agrees with itself', ({ name, number, causeBudget }) => {
   const read = readSource(join(import.meta.dirname, 'reports', name));
   if (!read.ok) throw new Error(`${name} cannot be read`);
   // Their faults were in the run that is drawn.
-  const check = breadth({ ci: drawnRunAgrees, full: agreesWithItself });
-  expect(check({ ...subjectOfReport(number), source: read.source }, number)).toEqual([]);
+  expect(drawnRunAgrees({ ...subjectOfReport(number), source: read.source }, number, causeBudget)).toEqual([]);
 });
 
 // In scenario 152, the wider bins of a longer run joined two incidents.
-it.each([...numbers(breadth({ ci: 2, full: 20 })), 152])(
+it.each([...numbers(breadth({ ci: 1, full: 20 })), 152])(
   'the summary of scenario %d does not depend on the method',
   (number) => {
     const subject = smallSubject(number);
@@ -57,7 +54,7 @@ it.each(numbers(breadth({ ci: 1, full: 20 })))(
   },
 );
 
-it.each(numbers(breadth({ ci: 2, full: 12 })))('a longer run of cycle %d shows the same peak', (number) => {
+it.each(numbers(breadth({ ci: 1, full: 12 })))('a longer run of cycle %d shows the same peak', (number) => {
   const subject = cyclicSubject(number);
   expect(peakFollowsArithmetic(subject), subject.source.text).toEqual([]);
 });

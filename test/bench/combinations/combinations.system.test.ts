@@ -16,9 +16,9 @@ import { breadth } from '../../full.ts';
 import { compiled } from '../../scenario/describe-system.ts';
 
 const SCENARIOS: Record<ConditionsName, number> = {
-  healthy: breadth({ ci: 2, full: 8 }),
+  healthy: breadth({ ci: 1, full: 8 }),
   saturated: breadth({ ci: 4, full: 150 }),
-  faults: breadth({ ci: 2, full: 16 }),
+  faults: breadth({ ci: 1, full: 16 }),
   'planned changes': breadth({ ci: 1, full: 8 }),
   'bad release': breadth({ ci: 1, full: 4 }),
   'one source': breadth({ ci: 1, full: 8 }),
@@ -27,9 +27,9 @@ const SCENARIOS: Record<ConditionsName, number> = {
   'busy sources': breadth({ ci: 1, full: 2 }),
   settings: breadth({ ci: 1, full: 8 }),
   'lost data': breadth({ ci: 1, full: 8 }),
-  anything: breadth({ ci: 2, full: 12 }),
-  'several seeds': breadth({ ci: 2, full: 12 }),
-  records: breadth({ ci: 2, full: 12 }),
+  anything: breadth({ ci: 1, full: 12 }),
+  'several seeds': breadth({ ci: 1, full: 12 }),
+  records: breadth({ ci: 1, full: 12 }),
   rewritten: breadth({ ci: 1, full: 4 }),
   skipping: breadth({ ci: 1, full: 4 }),
   'fast-forward': breadth({ ci: 1, full: 4 }),
@@ -40,7 +40,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
 
 /** The check of settings runs its scenario dozens of times, which takes minutes for a large system. */
 const isAffordable = ({ conditions, system }: Experiment): boolean =>
-  conditions !== 'settings' || system.services.length <= breadth({ ci: 4, full: Infinity });
+  conditions !== 'settings' || system.services.length <= breadth({ ci: 2, full: Infinity });
 
 describe('generated whole scenarios', () => {
   // It comes first, because it can only see the first change to an object that several draws share.

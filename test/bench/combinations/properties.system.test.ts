@@ -10,9 +10,9 @@ import { NO_SOURCE } from '../../../src/engine/measure/causes/attribution.ts';
 import { causeTable } from '../../../src/engine/measure/causes/summarize-causes.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
-function run(more: string, seed = 1) {
+function run(more: string, seed = 1, duration = '3min') {
   const text = `name: test
-duration: 3min
+duration: ${duration}
 topology: {nodes: 3}
 services: {db: {kind: replicated-store, replication: primary-backup}}
 clients: {probes: {kind: probe, target: db}, users: {target: db, arrivals: {poisson: 2/s}, mix: {write: 100%}}}
@@ -76,7 +76,7 @@ describe('the properties of whole scenarios', () => {
 
   it('tell a systematic difference from chance', () => {
     const side = (length: string, offset: number) => (seed: number) =>
-      run(`faults: [{crash: all nodes, at: 10s, for: ${length}}]`, seed + offset).metrics;
+      run(`faults: [{crash: all nodes, at: 10s, for: ${length}}]`, seed + offset, '1min').metrics;
     const compared = (name: string) => name === 'downtime.seconds' || name.startsWith('latency.');
     expect(sameMetrics('same', [side('20s', 0), side('20s', 100)], 1, compared)).toEqual([]);
     const different = sameMetrics('same', [side('20s', 0), side('30s', 100)], 1, compared);

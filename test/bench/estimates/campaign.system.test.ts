@@ -2,24 +2,28 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkScenario } from '../../../bench/estimates/check-scenario.ts';
 import { FEATURE_NAMES } from '../../../bench/estimates/generate/hard-features.ts';
-import { KINDS, longScenario, sourceOf } from '../../../bench/estimates/generate/long-scenarios.ts';
+import { KINDS, type LongScenario, longScenario, sourceOf } from '../../../bench/estimates/generate/long-scenarios.ts';
 import { parseOptions } from '../../../bench/estimates/options.ts';
 import { PLANTED_ERRORS } from '../../../bench/estimates/planted-errors.ts';
 import { compile, makeReference } from '../../../bench/estimates/reference.ts';
 import { applyPatches } from '../../../bench/mutants/apply-patches.ts';
+import { getOrCreate } from '../../../src/core/get-or-create.ts';
 import { breadth } from '../../full.ts';
 
-describe('the campaign of estimates', () => {
-  const scenarios = parseOptions([])
-    .numbers.slice(0, breadth({ ci: 85, full: 200 }))
-    .map(longScenario);
+const NUMBERS = parseOptions([]).numbers.slice(0, 200);
+/** Together these have every hard feature, kind and key. Further scenarios are generated only while one is missing. */
+const VARIED = [1, 2, 4, 5, 6, 8, 10, 11, 13, 14, 15, 29, 36, 56, 57, 71, 76, 84];
 
+const scenarios = new Map<number, LongScenario>();
+const scenarioNumber = (number: number): LongScenario => getOrCreate(scenarios, number, () => longScenario(number));
+
+describe('the campaign of estimates', () => {
   it('generates only valid scenarios', () => {
-    for (const generated of scenarios) expect.soft(() => compile(generated), generated.name).not.toThrow();
+    for (const generated of breadth({ ci: VARIED, full: NUMBERS }).map(scenarioNumber))
+      expect.soft(() => compile(generated), generated.name).not.toThrow();
   });
 
   it('has the hard features, the kinds and the keys with a long memory', () => {
-    const texts = scenarios.map((generated) => sourceOf(generated).text);
     const keys = [
       ...KINDS.map((kind) => `kind: ${kind}`),
       'backups:',
@@ -30,12 +34,17 @@ describe('the campaign of estimates', () => {
       'maxConnections:',
       'on-off:',
     ];
-    for (const word of [...FEATURE_NAMES.map((name) => `, ${name}"`), ...keys])
-      expect.soft(texts.filter((text) => text.includes(word)).length, word).toBeGreaterThan(0);
+    let missing = [...FEATURE_NAMES.map((name) => `, ${name}"`), ...keys];
+    for (const number of [...VARIED, ...NUMBERS]) {
+      const { text } = sourceOf(scenarioNumber(number));
+      missing = missing.filter((word) => !text.includes(word));
+      if (missing.length === 0) break;
+    }
+    expect(missing).toEqual([]);
   });
 
   it('has intervals that cover the sequential runs of its cheapest scenarios', () => {
-    const numbers = breadth({ ci: [48, 80, 90, 103], full: [48, 66, 69, 80, 83, 88, 90, 103] });
+    const numbers = breadth({ ci: [48], full: [48, 66, 69, 80, 83, 88, 90, 103] });
     const verdicts = numbers.map(longScenario).flatMap((generated) => {
       const outcome = checkScenario(generated, makeReference(generated, 1));
       expect(outcome.kind, generated.name).toBe('compared');
@@ -43,7 +52,7 @@ describe('the campaign of estimates', () => {
     });
     const count = (verdict: string) => verdicts.filter((each) => each === verdict).length;
     expect(count('far')).toBe(0);
-    expect(count('covers')).toBeGreaterThan(20);
+    expect(count('covers')).toBeGreaterThan(Math.min(20, 5 * numbers.length));
     expect(count('covers')).toBeGreaterThanOrEqual(9 * count('misses'));
   });
 

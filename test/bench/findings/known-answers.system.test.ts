@@ -5,8 +5,11 @@ import { checkPercentiles, QUEUES } from '../../../bench/findings/percentiles.ts
 import { breadth } from '../../full.ts';
 
 it('calls at most 5 % of the gaps of twice the margin a tie, and finds some of them', () => {
-  const length = breadth({ ci: 2, full: 40 });
-  const verdicts = GAP_FAMILIES.flatMap((family) => Array.from({ length }, (_, i) => verdictOfWorse(family, i + 1)));
+  const all = Array.from({ length: 40 }, (_, i) => i + 1);
+  // An odd index has a fixed number of seeds, and an even one has stages.
+  const verdicts = GAP_FAMILIES.flatMap((family, turn) =>
+    breadth({ ci: [1 + (turn % 2)], full: all }).map((index) => verdictOfWorse(family, index)),
+  );
   expect(verdicts.filter((verdict) => verdict === 'tie').length).toBeLessThanOrEqual(0.05 * verdicts.length);
   expect(verdicts).toContain('worse');
 });

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { raftWith } from '../../../bench/systems/races/races.mjs';
 import { SerialSearch } from '../../../src/search/protocols/search/serial-search.ts';
 import type { SystemDefinition } from '../../../src/search/protocols/system.ts';
+import { breadth } from '../../full.ts';
 
 function violatedIn(system: SystemDefinition, runs: number): string | undefined {
   const search = new SerialSearch(system, { seed: 1 });
@@ -21,5 +22,5 @@ it.each(['clients', 'polling'])('finds a stale read in the shape %s', (shape) =>
 });
 
 it.each(['plain', 'clients', 'polling'])('finds nothing in the correct Raft in the shape %s', (shape) => {
-  expect(violatedIn(raftWith('none', shape), 20)).toBeUndefined();
+  expect(violatedIn(raftWith('none', shape), breadth({ ci: 5, full: 20 }))).toBeUndefined();
 });

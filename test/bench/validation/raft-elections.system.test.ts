@@ -8,7 +8,6 @@ import { splitVoteProbability } from '../../../bench/validation/checks/raft-spli
 import { type RandomStream, randomStream } from '../../../src/core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../src/core/time.ts';
 import { createWorld, type Span } from '../../algorithms/consensus/raft/world.ts';
-import { breadth, sampled } from '../../full.ts';
 
 interface ElectionPlan {
   readonly dead: number;
@@ -56,15 +55,10 @@ const quantile = (sorted: readonly number[], p: number) => sorted[Math.ceil(p * 
 const ms = (n: number) => n * MILLISECOND;
 
 describe('elections over a WAN (dissertation, chapter 9: one-way 30..40 ms, timeouts 300..600 ms)', () => {
-  it.each(
-    sampled(
-      [
-        { dead: 0, mean: 430.0, p50: 409.5, p90: 489.2, p999: 985 },
-        { dead: 1, mean: 468.6, p50: 423.3, p90: 563.0, p999: 1385 },
-      ],
-      2,
-    ),
-  )('$dead dead: mean $mean ms, p50 $p50, p90 $p90, p99.9 $p999', ({ dead, mean, p50, p90, p999 }) => {
+  it.each([
+    { dead: 0, mean: 430.0, p50: 409.5, p90: 489.2, p999: 985 },
+    { dead: 1, mean: 468.6, p50: 423.3, p90: 563.0, p999: 1385 },
+  ])('$dead dead: mean $mean ms, p50 $p50, p90 $p90, p99.9 $p999', ({ dead, mean, p50, p90, p999 }) => {
     const plan = { dead, latency: { min: ms(30), max: ms(40) }, electionTimeout: { min: ms(300), max: ms(600) } };
     const times = trials(plan, 10_000).map(({ time }) => time / MILLISECOND);
     times.sort((a, b) => a - b);
@@ -86,7 +80,7 @@ describe('split votes (dissertation, chapter 9: closed form, timeouts 1..2, fixe
   it.each([
     { latency: 0.01, expected: 0.00059 },
     { latency: 0.1, expected: 0.0523 },
-    ...breadth({ ci: [], full: [{ latency: 0.2, expected: 0.1808 }] }),
+    { latency: 0.2, expected: 0.1808 },
   ])('one of five dead, latency $latency: $expected', ({ latency, expected }) => {
     expect(splitVoteProbability(SERVERS, 4, latency)).toBeCloseTo(expected, 4);
     const span = { min: latency * SECOND, max: latency * SECOND };

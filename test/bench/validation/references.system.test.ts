@@ -1,14 +1,13 @@
 /**
- * Every check of `bench/validation/checks`, with fewer trials where they are many: tolerances grow by the root of how many
+ * The checks of `bench/validation/checks`, with fewer trials where they are many: tolerances grow by the root of how many
  * fewer. `npm run validate -- references` runs them in full.
  */
 import { describe, expect, it } from 'vitest';
 import { allChecks } from '../../../bench/validation/checks/all-checks.ts';
 import { isInformative, verdict } from '../../../bench/validation/verdict.ts';
-import { breadth } from '../../full.ts';
 
-/** Slow checks of a mechanism that another check in CI has too. */
-const ONLY_IN_FULL = [
+/** Slow checks of a mechanism that another check here has too. */
+const LEFT_TO_VALIDATE = [
   'alerts/silent-machine',
   'availability/three-of-five',
   'caches/che',
@@ -17,8 +16,7 @@ const ONLY_IN_FULL = [
   'quorums/freshness-disk',
   'raft/wan-elections-0-dead',
 ];
-const shortChecks = allChecks.filter(({ trials }) => trials.short > 0);
-const checks = breadth({ ci: shortChecks.filter(({ name }) => !ONLY_IN_FULL.includes(name)), full: shortChecks });
+const checks = allChecks.filter(({ name, trials }) => trials.short > 0 && !LEFT_TO_VALIDATE.includes(name));
 
 describe('reference values', () => {
   it.each(checks.map((check) => [check.name, check] as const))('%s', (_, check) => {
@@ -41,6 +39,6 @@ describe('reference values', () => {
   it('names each check once', () => {
     const names = allChecks.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
-    expect(names).toEqual(expect.arrayContaining(ONLY_IN_FULL));
+    expect(names).toEqual(expect.arrayContaining(LEFT_TO_VALIDATE));
   });
 });

@@ -3,7 +3,6 @@ import { backupFamily, type RunBackups } from '../../../../src/engine/measure/ba
 import { sectionOf } from '../../../../src/engine/measure/metric-family.ts';
 import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { fileFamily } from '../../../../src/service-kinds/file-system/measure/file-metrics.ts';
-import { breadth, sampled } from '../../../full.ts';
 import { runText } from '../../../simulation/run-text.ts';
 import {
   expectWithin,
@@ -31,9 +30,6 @@ const STORES = [
   'kind: replicated-store, replication: quorum',
   SHARDED,
 ];
-
-/** The first `ci` cases, or all of them at full breadth. */
-const sample = <T>(ci: number, cases: readonly T[]): T[] => cases.slice(0, breadth({ ci, full: cases.length }));
 
 function scenario({
   duration = '60s',
@@ -101,7 +97,7 @@ describe('deleted data', () => {
     expect(new Set([...outcomes.values()].map((each) => [...each].join()))).toEqual(new Set(['true', 'false']));
   });
 
-  it.each(sample(1, [`${RAFT}, shards: 2`, RAFT]))('is measured by a probe: %s', (store) => {
+  it.each([`${RAFT}, shards: 2`, RAFT])('is measured by a probe: %s', (store) => {
     const run = runText(scenario({ store, faults, clients: PROBES.replace('500ms', '100ms') }));
     expect(Math.abs((run.availability.time ?? 0) - 0.7)).toBeLessThan(0.06);
   });
@@ -126,7 +122,7 @@ describe('the writes on wiped disks', () => {
     expect(lostWritesOf(run)).toBe(written(-5, 10.1));
   });
 
-  it.each(sample(3, STORES))('are not lost while a crashed node has them: %s', (store) => {
+  it.each(STORES)('are not lost while a crashed node has them: %s', (store) => {
     const faults = '{crash: nodes of db, at: 10100ms}, {wipe: db-1, at: 11s}';
     expect(lostWritesOf(runText(scenario({ store, duration: '15s', faults })))).toBe(0);
   });
@@ -195,7 +191,7 @@ describe('the loss of every copy', () => {
 
   const SIBLINGS = 'kind: replicated-store, replication: quorum, options: {conflicts: siblings, handoff: strict}';
 
-  it.each([...sampled(STORES, 2), SIBLINGS, FILES])('is restored once the nodes are back: %s', (store) => {
+  it.each([...STORES, SIBLINGS, FILES])('is restored once the nodes are back: %s', (store) => {
     const clients = `${PROBES}, ${WRITERS}, ${WRITERS.replace('users', 'readers').replace('write', 'read')}`;
     const [run, written] = withWrites({ store, faults, backups: BACKUPS, clients, more, duration: '70s' });
     expect(backupsOf(run)).toMatchObject({ damages: 1, unresolved: 0, restores: [{ rpo: 10.1, deciding: 5 }] });
@@ -207,7 +203,7 @@ describe('the loss of every copy', () => {
     else expect(lostWritesOf(run)).toBe(written(20, 30.2));
   });
 
-  it.each(sample(1, [SHARDED, RAFT, STORES[2], FILES]))('stays while the nodes do not return: %s', (store) => {
+  it.each([SHARDED, RAFT, STORES[2], FILES])('stays while the nodes do not return: %s', (store) => {
     const run = runText(scenario({ store, backups: BACKUPS, faults: '{wipe: nodes of db, at: 10s}', duration: '30s' }));
     expect(backupsOf(run)).toMatchObject({ damages: 1, unresolved: 1, restores: [] });
   });
@@ -220,7 +216,7 @@ describe('the loss of every copy', () => {
     expect(lastFailureOf(run)).toBeLessThan(60);
   });
 
-  it.each(sample(3, [SHARDED, STORES[5], STORES[2], FILES, RAFT, STORES[1], STORES[3], STORES[4]]))(
+  it.each([SHARDED, STORES[5], STORES[2], FILES, RAFT, STORES[1], STORES[3], STORES[4]])(
     'does not happen if replication refills each disk in time: %s',
     (store) => {
       const repairing = store.replace('quorum', 'quorum, options: {antiEntropyInterval: 2s}');

@@ -6,7 +6,6 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { bundleMutant } from '../../../../bench/mutants/bundle.ts';
 import type { Patch } from '../../../../bench/mutants/mutant.ts';
 import { projectRoot } from '../../../../bench/validation/project-root.ts';
-import { sampled } from '../../../full.ts';
 import * as correct from './clusters.ts';
 
 type World = typeof correct;
@@ -102,7 +101,7 @@ faults: [{slow-cpu: n1, factor: 1000000, every: 20s, for: 16s}]`);
   },
 ];
 
-describe.each(sampled(MISTAKES, 4))('an implementation that $what', ({ what, patches, broken }) => {
+describe.each(MISTAKES)('an implementation that $what', ({ what, patches, broken }) => {
   it('fails a conformance test that passes otherwise', async () => {
     expect(broken(correct)).toBeUndefined();
     expect(broken(await worldWith(what.replace(/\W+/g, '-'), patches))).toBeDefined();

@@ -28,11 +28,11 @@ function watch(text: string, seed = 1, skip = true): Watched {
 
 describe('thresholds', () => {
   /** Ten seconds too slow for its load, then without two of its servers. */
-  const pool = (alerts: string): string => `name: pool
+  const pool = (alerts: string, rate = '100/s'): string => `name: pool
 duration: 5min
 topology: {nodes: 4, node: {cores: 1}}
 services: {web: {kind: pool, serviceTime: 10ms, queue: 1000, balancer: power-of-two}}
-clients: {users: {target: web, arrivals: {poisson: 100/s}, timeout: 1s, retry: {attempts: 1}}}
+clients: {users: {target: web, arrivals: {poisson: ${rate}}, timeout: 1s, retry: {attempts: 1}}}
 faults:
   - {slow-cpu: each node, factor: 8, at: 60s, for: 30s}
   - {crash: n1 and n2, at: 3min, for: 1min}
@@ -67,7 +67,7 @@ monitoring: {scrapeInterval: 5s, evaluationInterval: 5s}
   });
 
   it('hear of it as much later as their metrics are', () => {
-    const text = pool('silent: {expr: up == 0}');
+    const text = pool('silent: {expr: up == 0}', '1/s');
     const [[, soon]] = watch(text).changes;
     const [[, late]] = watch(text.replace('evaluationInterval: 5s', 'evaluationInterval: 5s, delay: 20s')).changes;
     expect(late - soon).toBe(20);
@@ -75,7 +75,7 @@ monitoring: {scrapeInterval: 5s, evaluationInterval: 5s}
 
   it('leave a machine alone that only pauses for less than a scrape waits', () => {
     const paused = (length: string): string =>
-      pool('silent: {expr: up == 0}').replace(
+      pool('silent: {expr: up == 0}', '1/s').replace(
         /crash: n1 and n2, at: 3min, for: 1min/,
         `pause: n1, at: 3min, for: ${length}`,
       );

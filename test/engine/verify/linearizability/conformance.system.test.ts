@@ -43,30 +43,30 @@ describe.each([...MODELS])('%s', (name, model) => {
   });
 
   // In Knossos' queues a dequeue whose outcome nobody knows took nothing.
-  const forgets = name.endsWith('-queue');
-
-  it.skipIf(forgets)('stays linearizable when an outcome is forgotten', () => {
-    const property = fc.property(anyHistory(name), fc.nat(6), (history, i) => {
-      fc.pre(isLinearizable(history, model));
-      // What failed had no effect: forgetting that is no loss of knowledge that a model has to bear.
-      const known = history.map((operation, j) =>
-        j === i % history.length && operation.outcome === 'ok' ? forgotten(operation) : operation,
-      );
-      expect(isLinearizable(known, model)).toBe(true);
+  if (!name.endsWith('-queue')) {
+    it('stays linearizable when an outcome is forgotten', () => {
+      const property = fc.property(anyHistory(name), fc.nat(6), (history, i) => {
+        fc.pre(isLinearizable(history, model));
+        // What failed had no effect: forgetting that is no loss of knowledge that a model has to bear.
+        const known = history.map((operation, j) =>
+          j === i % history.length && operation.outcome === 'ok' ? forgotten(operation) : operation,
+        );
+        expect(isLinearizable(known, model)).toBe(true);
+      });
+      fc.assert(property, RUNS);
     });
-    fc.assert(property, RUNS);
-  });
 
-  it.skipIf(forgets)('stays linearizable when the end is cut off', () => {
-    const property = fc.property(anyHistory(name), fc.nat(4000), (history, end) => {
-      fc.pre(isLinearizable(history, model));
-      const cut = history
-        .filter(({ call }) => call < end)
-        .map((operation) => (operation.return > end ? forgotten(operation) : operation));
-      expect(isLinearizable(cut, model)).toBe(true);
+    it('stays linearizable when the end is cut off', () => {
+      const property = fc.property(anyHistory(name), fc.nat(4000), (history, end) => {
+        fc.pre(isLinearizable(history, model));
+        const cut = history
+          .filter(({ call }) => call < end)
+          .map((operation) => (operation.return > end ? forgotten(operation) : operation));
+        expect(isLinearizable(cut, model)).toBe(true);
+      });
+      fc.assert(property, RUNS);
     });
-    fc.assert(property, RUNS);
-  });
+  }
 
   it('does not depend on the order in which operations are given, or on their processes', () => {
     const property = fc.property(

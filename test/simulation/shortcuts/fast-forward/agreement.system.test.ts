@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../../src/engine/measure/result.ts';
-import { IS_FULL } from '../../../full.ts';
 import {
   downtimeOf,
   expectWithin,
@@ -71,7 +70,7 @@ faults: [{crash: n1, every: 6min, for: 2min}]`);
     expect(Math.abs(failedOf(fast) - failedOf(full))).toBeLessThan(10 + 0.1 * failedOf(full));
   });
 
-  it.runIf(IS_FULL)('agree on tiers in front of a store, through a long degraded period', () => {
+  it('agree on tiers in front of a store, through a long degraded period', () => {
     const text = `
 name: tiers
 duration: 2h

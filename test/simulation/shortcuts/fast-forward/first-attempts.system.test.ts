@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientBound } from '../../../../src/engine/measure/fast-forward/fast-forward-result.ts';
 import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { summarize } from '../../../../src/engine/measure/summarize.ts';
-import { breadth, sampled } from '../../../full.ts';
+import { breadth } from '../../../full.ts';
 import { runText } from '../../run-text.ts';
 import { expectWithin, fastForwarded, pairedRuns } from './paired-runs.ts';
 
@@ -84,28 +84,23 @@ describe('the first attempts of users', () => {
   });
 
   // The pilot of a sample has about 1,200 requests, so it misses these failures in about every third run.
-  it.each(
-    sampled<[string, Partial<typeof SYSTEM>]>(
-      [
-        [
-          'errors that the users retry',
-          {
-            services: `web: {${WEB}, serviceTime: 100us, calls: [{target: db, ${ONCE}, timeout: 7ms}]},
+  it.each<[string, Partial<typeof SYSTEM>]>([
+    [
+      'errors that the users retry',
+      {
+        services: `web: {${WEB}, serviceTime: 100us, calls: [{target: db, ${ONCE}, timeout: 7ms}]},
           db: {kind: external, latency: {exponential: 1ms}}`,
-            probes: ONCE,
-          },
-        ],
-        [
-          'answers that are too late for the probe alone',
-          {
-            services: `web: {${WEB}, serviceTime: 100us, calls: [{target: db}]}, db: {kind: external, latency: {exponential: 10ms}}`,
-            probes: 'timeout: 72ms',
-          },
-        ],
-      ],
-      2,
-    ),
-  )('leave room for %s', (_, changes) => {
+        probes: ONCE,
+      },
+    ],
+    [
+      'answers that are too late for the probe alone',
+      {
+        services: `web: {${WEB}, serviceTime: 100us, calls: [{target: db}]}, db: {kind: external, latency: {exponential: 10ms}}`,
+        probes: 'timeout: 72ms',
+      },
+    ],
+  ])('leave room for %s', (_, changes) => {
     const actual = downOf(runText(textOf({ ...changes, every: '50ms' }), 1, { skip: false }));
     const runs = Array.from({ length: breadth({ ci: 12, full: 100 }) }, (_, i) =>
       fastForwarded(textOf(changes), i + 1),

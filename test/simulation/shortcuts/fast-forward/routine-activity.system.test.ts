@@ -3,7 +3,7 @@ import { backgroundBound } from '../../../../src/engine/measure/fast-forward/sam
 import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { usesFastForward } from '../../../../src/scenario/fast-forward-eligibility.ts';
 import { runMetrics } from '../../../../src/simulation/run-metrics.ts';
-import { breadth, IS_FULL } from '../../../full.ts';
+import { breadth } from '../../../full.ts';
 import { compiled } from '../../../scenario/describe-system.ts';
 import { runText } from '../../run-text.ts';
 import { expectWithin, extrapolatedShare, fastForwarded } from './paired-runs.ts';
@@ -62,12 +62,9 @@ describe('routine ejections', () => {
     ['of all servers by a circuit breaker', pool(`instances: 2, ${BREAKER}`, '20%'), 'breakerOpened'],
   ];
 
-  it.each(cases.slice(0, breadth({ ci: 2, full: cases.length })))(
-    '%s are extrapolated without bias',
-    (_, text, count) => {
-      expectNoBias(text, [`pools.web.${count}`, 'errors']);
-    },
-  );
+  it.each(cases)('%s are extrapolated without bias', (_, text, count) => {
+    expectNoBias(text, [`pools.web.${count}`, 'errors']);
+  });
 
   describe('that rarely leave no server', () => {
     // 30 requests a second eject a server for 10 s at a rate of 0.003 a second. Erlang's formula gives the time without either of two.
@@ -87,7 +84,7 @@ clients: {users: {target: web, arrivals: {poisson: 30/s}, timeout: 1s, retry: no
       },
     );
 
-    it.runIf(IS_FULL)('do not widen the bound of a pool with many servers', () => {
+    it('do not widen the bound of a pool with many servers', () => {
       expect(boundOf(fastForwarded(text(6), 1))).toBeLessThan(2e-4);
     });
   });

@@ -5,7 +5,6 @@ import { renderSummary } from '../../../../src/report/text/summary.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { lossOfClient } from '../../../../src/simulation/shortcuts/incidents/sample/sample-amounts.ts';
-import { withoutSlow } from '../../../full.ts';
 import { CRASH, estimate, PROBES, pilot, resultOf, system, WEB } from './estimated.ts';
 
 const [HOUR, DAY, YEAR] = [3600, 86_400, 365 * 86_400];
@@ -18,206 +17,201 @@ const released = (at: string) => ({
 });
 
 describe('the interval of an estimate covers the loss of', () => {
-  it.each(
-    withoutSlow<[name: string, scenario: object, loss: string, expected: number]>(
-      [
-        [
-          'a bad release that the next one replaces',
-          {
-            duration: '60d',
-            services: { web: { ...WEB, releases: [{ every: '6h', bad: { chance: '3%', revertAfter: '20h' } }] } },
-          },
-          'down',
-          0.03 * 239 * 6 * HOUR,
+  it.each<[name: string, scenario: object, loss: string, expected: number]>([
+    [
+      'a bad release that the next one replaces',
+      {
+        duration: '60d',
+        services: { web: { ...WEB, releases: [{ every: '6h', bad: { chance: '3%', revertAfter: '20h' } }] } },
+      },
+      'down',
+      0.03 * 239 * 6 * HOUR,
+    ],
+    [
+      'staggered releases that are both bad',
+      {
+        services: {
+          web: { ...WEB, calls: [{ target: 'east', fallback: 'west' }] },
+          east: released('9h'),
+          west: released('10h'),
+        },
+      },
+      'down',
+      365 * 0.09 * 2 * HOUR,
+    ],
+    [
+      'a service and its fallback that fail together',
+      {
+        services: {
+          web: { ...WEB, calls: [{ target: 'main', fallback: 'standby' }] },
+          main: { kind: 'external', availability: '99%', meanOutage: '1h', duringOutage: 'error' },
+          standby: { kind: 'external', availability: '98%', meanOutage: '1h', duringOutage: 'error' },
+        },
+      },
+      'down',
+      0.01 * 0.02 * YEAR,
+    ],
+    [
+      'two servers that overlap only in their slow starts',
+      {
+        services: { web: { ...WEB, instances: 2, startUp: { readiness: '2h' } } },
+        clients: { probes: { ...probes, every: '5min', retry: { attempts: 2, server: 'untried' } } },
+        faults: [{ kill: 'each node', mtbf: { exponential: '200h' }, repair: '1s' }],
+      },
+      'down',
+      0.01 ** 2 * YEAR,
+    ],
+    [
+      'a fault at the lowest load of each day',
+      {
+        duration: '30d',
+        clients: { users: { ...users, arrivals: { diurnal: { low: '0.1/s', high: '3/s', peak: '12h' } } } },
+        faults: [{ kill: 'a random node', every: '1d', for: '10min' }],
+      },
+      'lost',
+      29 * 60,
+    ],
+    [
+      'a cache that takes hours to refill',
+      {
+        duration: '60d',
+        objective: '99% within 100ms',
+        services: {
+          web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
+          db: { kind: 'external', latency: '200ms' },
+        },
+        clients: { users: { ...users, keys: { uniform: 500 } } },
+        faults: [{ flush: 'nodes of web', every: '7d' }],
+      },
+      'bad',
+      8 * 500,
+    ],
+    [
+      'faults, maintenance and outages at set times, and a fault with a limit',
+      {
+        services: {
+          web: { ...WEB, calls: [{ target: 'pay' }] },
+          pay: { kind: 'external', outages: [{ at: '3d', for: '1h' }] },
+        },
+        maintenance: { move: { nodes: 'nodes of web', at: '40d', takes: '2h', order: 'as-listed' } },
+        faults: [
+          { kill: 'web-1', at: '364d21h', for: '2d' },
+          { ...CRASH, limit: 2 },
         ],
-        [
-          'staggered releases that are both bad',
-          {
-            services: {
-              web: { ...WEB, calls: [{ target: 'east', fallback: 'west' }] },
-              east: released('9h'),
-              west: released('10h'),
-            },
-          },
-          'down',
-          365 * 0.09 * 2 * HOUR,
+      },
+      'down',
+      (1 + 2 + 3 + 2) * HOUR,
+    ],
+    [
+      'a defect that a restart puts off',
+      {
+        services: { web: { ...WEB, releases: [{ every: '5d', bad: { after: '12h', revertAfter: '2h' } }] } },
+        faults: [{ kill: 'each node', mtbf: { exponential: '1d' }, repair: '1s' }],
+      },
+      'down',
+      72 * 2 * HOUR * Math.exp(-13 / 24),
+    ],
+    [
+      'outages of an origin while its cache refills without a loss',
+      {
+        services: {
+          web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
+          db: WEB,
+        },
+        clients: { users: { ...users, arrivals: { poisson: '0.02/s' }, keys: { uniform: 100 } } },
+        faults: [
+          { flush: 'nodes of web', from: '24h', every: '5d' },
+          { kill: 'nodes of db', from: '25h', every: '5d', for: '1h' },
         ],
-        [
-          'a service and its fallback that fail together',
-          {
-            services: {
-              web: { ...WEB, calls: [{ target: 'main', fallback: 'standby' }] },
-              main: { kind: 'external', availability: '99%', meanOutage: '1h', duringOutage: 'error' },
-              standby: { kind: 'external', availability: '98%', meanOutage: '1h', duringOutage: 'error' },
-            },
+      },
+      'lost',
+      // An outage has 72 requests, and follows as many requests for 100 keys.
+      72 * 72 * Math.exp(-72 / 100),
+    ],
+    [
+      'outages of an authorizer whose answers are cached',
+      {
+        services: { web: WEB, auth: WEB },
+        security: { access: { web: { via: 'auth', cache: '2h', permissions: { probes: 'call' } } } },
+        faults: [{ ...CRASH, crash: 'each node of auth' }],
+      },
+      'down',
+      // The answer expires in half of the outages, after half of their time.
+      (12.15 * HOUR) / 4,
+    ],
+    [
+      'users who call less often than a sample lasts',
+      {
+        services: { web: { kind: 'queue', instances: 1, capacity: 72 }, worker: { ...WEB, consumes: 'web' } },
+        clients: { users: { ...users, arrivals: { constant: '0.02/s' } } },
+        faults: [{ kill: 'nodes of worker', every: '30d', for: '2h' }],
+      },
+      'userDown',
+      // The queue is full after an hour.
+      12 * HOUR,
+    ],
+    [
+      'a circuit breaker that stays open for hours',
+      {
+        clients: { users: { ...users, circuitBreaker: { minimum: 1, window: '1s', open: '4h' } } },
+        faults: [{ kill: 'nodes of web', every: '30d', for: '1min' }],
+      },
+      'lost',
+      12 * 4 * HOUR * 0.2,
+    ],
+    [
+      'certificates that expire',
+      {
+        security: {
+          traffic: { web: { protocol: 'tls', maxConnectionAge: '1min' } },
+          certificates: { lifetime: '100d', age: '0s', spread: '0s', renewAt: 'none', replaceAfter: '4h' },
+        },
+      },
+      'down',
+      3 * 4 * HOUR,
+    ],
+    [
+      'a client whose bursts overload a server',
+      {
+        duration: '30d',
+        services: { web: { ...WEB, serviceTime: '1s', concurrency: 1, queue: { limit: 0 } } },
+        clients: {
+          partner: {
+            ...users,
+            timeout: '2s',
+            arrivals: { 'on-off': { rate: '1/s', on: '10min', off: { exponential: '230min' } } },
           },
-          'down',
-          0.01 * 0.02 * YEAR,
+        },
+      },
+      lossOfClient('partner'),
+      // Erlang's B formula refuses half of one erlang.
+      (0.5 * 30 * DAY) / 24,
+    ],
+    [
+      'a fault of a machine that the server leaves for good',
+      {
+        controlPlane: 'kubernetes',
+        services: { web: { ...WEB, spares: 1, startUp: { readiness: '1h' } } },
+        faults: [{ crash: 'web-1', every: '30d', for: '20min' }],
+      },
+      'down',
+      // Only the first crash hits the server. Kubernetes evicts it after 340 s.
+      HOUR + 340,
+    ],
+    [
+      'frequent faults of a machine to which the server has moved long before',
+      {
+        controlPlane: 'kubernetes',
+        services: { web: { ...WEB, spares: 1, serviceTime: '100ms' } },
+        faults: [
+          { crash: 'web-1', at: '1d', for: '20min' },
+          { 'slow-cpu': 'web-2', factor: 30, every: '10d', for: '1h' },
         ],
-        [
-          'two servers that overlap only in their slow starts',
-          {
-            services: { web: { ...WEB, instances: 2, startUp: { readiness: '2h' } } },
-            clients: { probes: { ...probes, every: '5min', retry: { attempts: 2, server: 'untried' } } },
-            faults: [{ kill: 'each node', mtbf: { exponential: '200h' }, repair: '1s' }],
-          },
-          'down',
-          0.01 ** 2 * YEAR,
-        ],
-        [
-          'a fault at the lowest load of each day',
-          {
-            duration: '30d',
-            clients: { users: { ...users, arrivals: { diurnal: { low: '0.1/s', high: '3/s', peak: '12h' } } } },
-            faults: [{ kill: 'a random node', every: '1d', for: '10min' }],
-          },
-          'lost',
-          29 * 60,
-        ],
-        [
-          'a cache that takes hours to refill',
-          {
-            duration: '60d',
-            objective: '99% within 100ms',
-            services: {
-              web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
-              db: { kind: 'external', latency: '200ms' },
-            },
-            clients: { users: { ...users, keys: { uniform: 500 } } },
-            faults: [{ flush: 'nodes of web', every: '7d' }],
-          },
-          'bad',
-          8 * 500,
-        ],
-        [
-          'faults, maintenance and outages at set times, and a fault with a limit',
-          {
-            services: {
-              web: { ...WEB, calls: [{ target: 'pay' }] },
-              pay: { kind: 'external', outages: [{ at: '3d', for: '1h' }] },
-            },
-            maintenance: { move: { nodes: 'nodes of web', at: '40d', takes: '2h', order: 'as-listed' } },
-            faults: [
-              { kill: 'web-1', at: '364d21h', for: '2d' },
-              { ...CRASH, limit: 2 },
-            ],
-          },
-          'down',
-          (1 + 2 + 3 + 2) * HOUR,
-        ],
-        [
-          'a defect that a restart puts off',
-          {
-            services: { web: { ...WEB, releases: [{ every: '5d', bad: { after: '12h', revertAfter: '2h' } }] } },
-            faults: [{ kill: 'each node', mtbf: { exponential: '1d' }, repair: '1s' }],
-          },
-          'down',
-          72 * 2 * HOUR * Math.exp(-13 / 24),
-        ],
-        [
-          'outages of an origin while its cache refills without a loss',
-          {
-            services: {
-              web: { kind: 'cache', instances: 1, origin: 'db', capacity: 1000 },
-              db: WEB,
-            },
-            clients: { users: { ...users, arrivals: { poisson: '0.02/s' }, keys: { uniform: 100 } } },
-            faults: [
-              { flush: 'nodes of web', from: '24h', every: '5d' },
-              { kill: 'nodes of db', from: '25h', every: '5d', for: '1h' },
-            ],
-          },
-          'lost',
-          // An outage has 72 requests, and follows as many requests for 100 keys.
-          72 * 72 * Math.exp(-72 / 100),
-        ],
-        [
-          'outages of an authorizer whose answers are cached',
-          {
-            services: { web: WEB, auth: WEB },
-            security: { access: { web: { via: 'auth', cache: '2h', permissions: { probes: 'call' } } } },
-            faults: [{ ...CRASH, crash: 'each node of auth' }],
-          },
-          'down',
-          // The answer expires in half of the outages, after half of their time.
-          (12.15 * HOUR) / 4,
-        ],
-        [
-          'users who call less often than a sample lasts',
-          {
-            services: { web: { kind: 'queue', instances: 1, capacity: 72 }, worker: { ...WEB, consumes: 'web' } },
-            clients: { users: { ...users, arrivals: { constant: '0.02/s' } } },
-            faults: [{ kill: 'nodes of worker', every: '30d', for: '2h' }],
-          },
-          'userDown',
-          // The queue is full after an hour.
-          12 * HOUR,
-        ],
-        [
-          'a circuit breaker that stays open for hours',
-          {
-            clients: { users: { ...users, circuitBreaker: { minimum: 1, window: '1s', open: '4h' } } },
-            faults: [{ kill: 'nodes of web', every: '30d', for: '1min' }],
-          },
-          'lost',
-          12 * 4 * HOUR * 0.2,
-        ],
-        [
-          'certificates that expire',
-          {
-            security: {
-              traffic: { web: { protocol: 'tls', maxConnectionAge: '1min' } },
-              certificates: { lifetime: '100d', age: '0s', spread: '0s', renewAt: 'none', replaceAfter: '4h' },
-            },
-          },
-          'down',
-          3 * 4 * HOUR,
-        ],
-        [
-          'a client whose bursts overload a server',
-          {
-            duration: '30d',
-            services: { web: { ...WEB, serviceTime: '1s', concurrency: 1, queue: { limit: 0 } } },
-            clients: {
-              partner: {
-                ...users,
-                timeout: '2s',
-                arrivals: { 'on-off': { rate: '1/s', on: '10min', off: { exponential: '230min' } } },
-              },
-            },
-          },
-          lossOfClient('partner'),
-          // Erlang's B formula refuses half of one erlang.
-          (0.5 * 30 * DAY) / 24,
-        ],
-        [
-          'a fault of a machine that the server leaves for good',
-          {
-            controlPlane: 'kubernetes',
-            services: { web: { ...WEB, spares: 1, startUp: { readiness: '1h' } } },
-            faults: [{ crash: 'web-1', every: '30d', for: '20min' }],
-          },
-          'down',
-          // Only the first crash hits the server. Kubernetes evicts it after 340 s.
-          HOUR + 340,
-        ],
-        [
-          'frequent faults of a machine to which the server has moved long before',
-          {
-            controlPlane: 'kubernetes',
-            services: { web: { ...WEB, spares: 1, serviceTime: '100ms' } },
-            faults: [
-              { crash: 'web-1', at: '1d', for: '20min' },
-              { 'slow-cpu': 'web-2', factor: 30, every: '10d', for: '1h' },
-            ],
-          },
-          'down',
-          36 * HOUR + 340,
-        ],
-      ],
-      /slow starts|authorizer|hours to refill|circuit breaker|puts off|cache refills|less often|for good|staggered/,
-    ),
-  )('%s', (_, more, loss, expected) => {
+      },
+      'down',
+      36 * HOUR + 340,
+    ],
+  ])('%s', (_, more, loss, expected) => {
     const scenario = system({ clients: { probes }, faults: undefined, ...more });
     expect(chooseMethod(scenario)).toMatchObject({ name: 'incidents' });
     const { low, high } = estimate(scenario)[0].interval(loss);

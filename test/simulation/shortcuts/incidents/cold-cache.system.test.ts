@@ -4,7 +4,6 @@ import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/
 import { runSample, waiting } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { episodeTask } from '../../../../src/simulation/shortcuts/incidents/sample/sample-task.ts';
 import type { Estimation } from '../../../../src/simulation/shortcuts/incidents/summarize/estimation.ts';
-import { IS_FULL } from '../../../full.ts';
 import { samplerOf, samplesIn, system } from './estimated.ts';
 
 const CRASH = { crash: 'each node of cache', mtbf: { exponential: '30d' }, repair: '10min' };
@@ -89,16 +88,14 @@ describe('a cache that has room for all keys', () => {
     expect(slow / (20 * 86_400)).toBeCloseTo(0.04, 2);
   });
 
-  it.runIf(IS_FULL)(
-    'loses requests if its origin crashes while it is cold, although neither incident does alone',
-    () => {
-      const faults = [
-        { flush: 'nodes of cache', every: { exponential: '1d' } },
-        { crash: 'db-1', every: { exponential: '1d' }, for: '1min' },
-      ];
-      const scenario = withCache({ faults, objective: undefined }, { keys: { uniform: KEYS } });
-      const [estimation] = followPlan(planEstimates([scenario], { precision: 1, samplesMax: 20 })) as Estimation[];
-      expect(estimation.total('lost')).toBeGreaterThan(0);
-    },
-  );
+  it('loses requests if its origin crashes while it is cold, although neither incident does alone', () => {
+    const faults = [
+      { flush: 'nodes of cache', every: { exponential: '1d' } },
+      { crash: 'db-1', every: { exponential: '1d' }, for: '1min' },
+    ];
+    const users = { arrivals: { poisson: '2/s' }, keys: { uniform: 200 } };
+    const scenario = withCache({ faults, objective: undefined }, users);
+    const [estimation] = followPlan(planEstimates([scenario], { precision: 1, samplesMax: 20 })) as Estimation[];
+    expect(estimation.total('lost')).toBeGreaterThan(0);
+  });
 });

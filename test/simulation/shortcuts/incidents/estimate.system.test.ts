@@ -19,7 +19,6 @@ import {
   typicalIncident,
 } from '../../../../src/simulation/shortcuts/incidents/summarize/incident-classes.ts';
 import { sensitivitiesOf } from '../../../../src/simulation/shortcuts/incidents/summarize/sensitivities.ts';
-import { breadth } from '../../../full.ts';
 import { CRASH, estimate, PROBES, pilot, reasonOf, resultOf, samplerOf, samplesIn, system, WEB } from './estimated.ts';
 
 function taskOf(scenario: ReturnType<typeof system>, name: RegExp) {
@@ -166,15 +165,12 @@ describe('a sample', () => {
 });
 
 describe('an estimate', () => {
-  it.each(SOLVED_SYSTEMS.filter((_, i) => i === 5 || breadth({ ci: 0, full: 1 })))(
-    'covers the closed form of $name',
-    ({ name, scenario, unavailability }) => {
-      const { low, high } = estimate(scenarioOf({ name, ...scenario }))[0].interval('down');
-      expect(low).toBeLessThan((unavailability * YEAR) / 1e6);
-      expect(high).toBeGreaterThan((unavailability * YEAR) / 1e6);
-      expect(high / low).toBeLessThan(1.6);
-    },
-  );
+  it.each(SOLVED_SYSTEMS)('covers the closed form of $name', ({ name, scenario, unavailability }) => {
+    const { low, high } = estimate(scenarioOf({ name, ...scenario }))[0].interval('down');
+    expect(low).toBeLessThan((unavailability * YEAR) / 1e6);
+    expect(high).toBeGreaterThan((unavailability * YEAR) / 1e6);
+    expect(high / low).toBeLessThan(1.6);
+  });
 
   it('has the outlook, the sensitivities and the totals of a server that is down for an hour a month', () => {
     const [estimation] = estimate(system({ runs: 2, expect: ['availability.time >= 99.9%'] }));

@@ -6,7 +6,7 @@ import { randomStream } from '../../../../src/core/random/random-stream.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import { whyFullLoad } from '../../../../src/simulation/shortcuts/incidents/sample/reduce-load.ts';
-import { breadth, sampled } from '../../../full.ts';
+import { breadth } from '../../../full.ts';
 import { pilot, reasonOf, samplerOf, samplesIn } from './estimated.ts';
 
 /** A busy system with much room: a balancer, a pool that crashes, and what that calls. */
@@ -37,19 +37,22 @@ function generated(seed: number) {
   };
 }
 
-function withKey(seed: number, path?: string, value?: unknown) {
+type Setting = [path: string, value: unknown];
+
+function withKeys(seed: number, settings: readonly Setting[] = []) {
   const file = generated(seed);
-  path?.split('.').reduce((parent: Record<string, unknown>, key, i, all) => {
-    parent[key] = i === all.length - 1 ? value : (parent[key] ?? {});
-    return parent[key] as Record<string, unknown>;
-  }, file);
+  for (const [path, value] of settings)
+    path.split('.').reduce((parent: Record<string, unknown>, key, i, all) => {
+      parent[key] = i === all.length - 1 ? value : (parent[key] ?? {});
+      return parent[key] as Record<string, unknown>;
+    }, file);
   const parsed = parseScenario({ name: 'idle.yaml', text: stringify(file), sha256: '' }, { force: true });
   if (!parsed.ok) throw new Error(parsed.problems[0].message);
   return parsed.scenario;
 }
 
 const MANY = 100_000;
-const IDLE_KEYS: [path: string, value: unknown][] = [
+const IDLE_KEYS: Setting[] = [
   ['topology.node.bandwidth', '10Gbit/s'],
   ['services.web.queue.timeout', '500ms'],
   ['services.api.queue.timeout', '200ms'],
@@ -140,24 +143,31 @@ const EXCEPTIONS: [path: string, value: unknown, named: string, reason: string][
   ['topology.streamTimeout', '1h', 'streamTimeout', 'connections do not age in extrapolated time'],
 ];
 
+/** CI sets every fourth key in one scenario, which separates the values of one key. At full breadth each key is alone. */
+const GROUP_COUNT = breadth({ ci: 4, full: IDLE_KEYS.length });
+const GROUPS = Array.from({ length: GROUP_COUNT }, (_, group) => {
+  const settings = IDLE_KEYS.filter((_, i) => i % GROUP_COUNT === group);
+  return [settings.map(([path, value]) => `${path}: ${JSON.stringify(value)}`).join(', '), settings] as const;
+});
+
 const SEEDS = breadth({ ci: [1], full: [1, 2, 3] });
 
 describe.each(SEEDS)('generated scenario %i', (seed) => {
-  function eventsOf(scenario = withKey(seed)) {
-    expect(chooseMethod(scenario)).toEqual(chooseMethod(withKey(seed)));
+  function eventsOf(scenario = withKeys(seed)) {
+    expect(chooseMethod(scenario)).toEqual(chooseMethod(withKeys(seed)));
     const estimations = pilot(scenario);
     expect(reasonOf(estimations)).toBeUndefined();
     return estimations[0].data.outcomes.reduce((sum, { events }) => sum + events, 0);
   }
   let plain: number | undefined;
 
-  it.each(sampled(IDLE_KEYS, 11))('costs no more with %s: %j', (path, value) => {
+  it.each(GROUPS)('costs no more with %s', (_, settings) => {
     plain ??= eventsOf();
-    expect(eventsOf(withKey(seed, path, value)) / plain).toBeLessThanOrEqual(2);
+    expect(eventsOf(withKeys(seed, settings)) / plain).toBeLessThanOrEqual(2);
   });
 
   it.each(EXCEPTIONS)('is slow with %s: %j, and says "%s", because %s', (path, value, named) => {
-    const scenario = withKey(seed, path, value);
+    const scenario = withKeys(seed, [[path, value]]);
     const { name, reason } = chooseMethod(scenario);
     const [crash] = samplesIn(samplerOf(scenario, 1), /crash/);
     expect(name === 'sequential' ? reason : whyFullLoad(scenario, crash.disturbances, 'involved')).toContain(named);

@@ -8,7 +8,6 @@ import { scheduleOf } from '../../../../src/simulation/shortcuts/fault-schedule/
 import { followPlan, planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { runSample } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { simulatePicture } from '../../../../src/simulation/shortcuts/incidents/summarize/picture-estimate.ts';
-import { IS_FULL } from '../../../full.ts';
 import { estimate, PROBES, pilot, reasonOf, resultOf, sampleOf, samplerOf, system, WEB } from './estimated.ts';
 
 const HOUR = 3_600_000_000;
@@ -165,7 +164,7 @@ it('further probes add next to nothing to a service with its full load, even if 
   expect(added / 1000).toBeLessThan(0.0025);
 });
 
-it.runIf(IS_FULL)('steady time is sampled until it shows the errors that three attempts leave', () => {
+it('steady time is sampled until it shows the errors that three attempts leave', () => {
   const services = { web: { ...POOL, instances: 2, endpoints: { all: { errors: '1.5%' } } } };
   const clients = { users: { ...users({ poisson: '500/s' }).users, retry: { attempts: 3 } } };
   // 0.015³ of a year is 106 s, and one request in 300,000.

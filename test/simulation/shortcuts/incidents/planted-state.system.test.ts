@@ -6,7 +6,6 @@ import { registerBalancing } from '../../../../src/algorithms/balancing/registry
 import { registerServiceKind } from '../../../../src/service-kinds/custom/register-service-kind.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
-import { withoutSlow } from '../../../full.ts';
 import { estimate, reasonOf, resultOf, system, WEB } from './estimated.ts';
 
 const SECOND = 1e6;
@@ -84,33 +83,28 @@ const withService = (web: object, more: object = {}) =>
 
 const balanced = (balancer: string) => withService({ ...WEB, instances: 2, balancer, healthChecks: { every: '2s' } });
 
-it.each(
-  withoutSlow(
-    [
-      ['a balancer that never forgives', () => balanced('unforgiving')],
-      [
-        'an autoscaler that shrinks for good',
-        () =>
-          withService({
-            ...WEB,
-            instances: 2,
-            autoscaler: 'ratchet',
-            scaling: { min: 1, max: 2 },
-            healthChecks: { every: '2s' },
-          }),
-      ],
-      [
-        'a server that starts ever more slowly',
-        () =>
-          withService(
-            { kind: 'wearing', instances: 1 },
-            { faults: [{ crash: 'each node', mtbf: { exponential: '2d' }, repair: '20s' }] },
-          ),
-      ],
-    ],
-    /ever more slowly/,
-  ),
-)('the chained run catches %s', (_, create) => {
+it.each([
+  ['a balancer that never forgives', () => balanced('unforgiving')],
+  [
+    'an autoscaler that shrinks for good',
+    () =>
+      withService({
+        ...WEB,
+        instances: 2,
+        autoscaler: 'ratchet',
+        scaling: { min: 1, max: 2 },
+        healthChecks: { every: '2s' },
+      }),
+  ],
+  [
+    'a server that starts ever more slowly',
+    () =>
+      withService(
+        { kind: 'wearing', instances: 1 },
+        { faults: [{ crash: 'each node', mtbf: { exponential: '2d' }, repair: '20s' }] },
+      ),
+  ],
+])('the chained run catches %s', (_, create) => {
   const scenario = create();
   expect(chooseMethod(scenario).name).toBe('incidents');
   expect(reasonOf(estimate(scenario))).toMatch(
@@ -134,6 +128,7 @@ it('the sequential run that follows carries the state through extrapolated time'
     const { attempted, ok } = runScenario({ ...scenario, faults: crashes, fastForward }, 1).availability.counts;
     return attempted - ok;
   };
-  expect(lostBy('never')).toBeGreaterThan(1000);
-  expect(lostBy('always') / lostBy('never')).toBeCloseTo(1, 0.7);
+  const lostInFull = lostBy('never');
+  expect(lostInFull).toBeGreaterThan(1000);
+  expect(lostBy('always') / lostInFull).toBeCloseTo(1, 0.7);
 });

@@ -8,7 +8,7 @@ import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method
 import { planEstimates } from '../../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
 import { whyFullLoad } from '../../../../src/simulation/shortcuts/incidents/sample/reduce-load.ts';
 import { runSample, trySample } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
-import { withoutSlow } from '../../../full.ts';
+import { breadth } from '../../../full.ts';
 import { estimate, reasonOf, sampleOf, samplerOf, samplesIn, system } from './estimated.ts';
 
 const RATE = 300;
@@ -112,9 +112,14 @@ function eventsOf(each: Case, rate: number): number {
 }
 
 describe('ten times the request rate', () => {
-  it.each(withoutSlow(Object.entries(CASES), SLOW))('at most doubles the events: %s', (_, each) => {
-    expect(eventsOf(each, 10 * RATE) / eventsOf(each, RATE)).toBeLessThanOrEqual(2);
-  });
+  const cases = Object.entries(CASES);
+
+  it.each(breadth({ ci: cases.filter(([name]) => !SLOW.test(name)), full: cases }))(
+    'at most doubles the events: %s',
+    (_, each) => {
+      expect(eventsOf(each, 10 * RATE) / eventsOf(each, RATE)).toBeLessThanOrEqual(2);
+    },
+  );
 
   it.each(Object.keys(EXCEPTIONS))('costs more for a reason that the user is told: %s', (name) => {
     const year = yearOf(EXCEPTIONS[name], 10 * RATE);

@@ -8,7 +8,6 @@ import { followPlan } from '../../../../src/simulation/shortcuts/incidents/plan-
 import { planRoughChain } from '../../../../src/simulation/shortcuts/incidents/rough/rough-chain.ts';
 import { runSample } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import type { Estimation } from '../../../../src/simulation/shortcuts/incidents/summarize/estimation.ts';
-import { withoutSlow } from '../../../full.ts';
 import { CRASH, PROBES, sampleOf, system } from './estimated.ts';
 
 const RAFT = { kind: 'replicated-store', instances: 3, consensus: 'raft' };
@@ -39,23 +38,18 @@ it.each([
   expect(chooseMethod(scenario).name).toBe(name);
 });
 
-it.each(
-  withoutSlow(
-    [
-      ['a quorum store', QUORUM, 'a random node'],
-      ['a quorum store without a quorum', QUORUM, 'web-1 and web-2'],
-      ['a quorum store with stand-ins', { ...QUORUM, instances: 6 }, 'web-1 and web-2'],
-      ['a sharded store', GROWING, 'a random node'],
-    ],
-    /without a quorum|stand-ins/,
-  ),
-)('a sample of %s extrapolates the time of a crash, and loses what a full simulation does', (_, web, crash) => {
-  const faults = [{ crash, every: { exponential: '100d' }, for: '10min' }];
+it.each([
+  ['a quorum store', QUORUM, 'a random node'],
+  ['a quorum store without a quorum', QUORUM, 'web-1 and web-2'],
+  ['a quorum store with stand-ins', { ...QUORUM, instances: 6 }, 'web-1 and web-2'],
+  ['a sharded store', GROWING, 'a random node'],
+])('a sample of %s extrapolates the time of a crash, and loses what a full simulation does', (_, web, crash) => {
+  const faults = [{ crash, every: { exponential: '100d' }, for: '5min' }];
   const task = sampleOf(store(web, 30, { faults }), /crash/, 1);
   const sample = runSample(task);
   const full = runSample({ ...task, scenario: { ...task.scenario, fastForward: 'never' } });
   // Simulating the crash would take about ten events for each of its requests.
-  expect(sample.events).toBeLessThan(10 * 30 * 600);
+  expect(sample.events).toBeLessThan(10 * 30 * 300);
   // An election timeout is random, so two runs may differ by the requests of a second.
   const [lost, lostInFull] = [sample, full].map(({ amounts }) => amounts.lost ?? 0);
   expect(Math.abs(lost - lostInFull)).toBeLessThan(30 + 0.05 * lostInFull);

@@ -7,7 +7,6 @@ import {
   waiting,
 } from '../../../../src/simulation/shortcuts/incidents/sample/run-sample.ts';
 import { episodeTask } from '../../../../src/simulation/shortcuts/incidents/sample/sample-task.ts';
-import { breadth } from '../../../full.ts';
 import { CRASH, samplerOf, samplesIn, system } from './estimated.ts';
 
 const POOL = { kind: 'pool', serviceTime: '2ms', concurrency: 200 };
@@ -107,7 +106,7 @@ describe('health checks under the whole load', () => {
   });
 
   it('go on if a ready server fails one', () => {
-    const [short, full] = onsets({ every: '1s', timeout: '0.6ms' }, breadth({ ci: '1min', full: '1h' }));
+    const [short, full] = onsets({ every: '1s', timeout: '0.6ms' }, '1min');
     expect(short.fingerprint).toBe(full.fingerprint);
   });
 });

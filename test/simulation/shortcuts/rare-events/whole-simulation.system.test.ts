@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { summarize } from '../../../../src/engine/measure/summarize.ts';
 import { findingsOf } from '../../../../src/report/findings/findings.ts';
 import { keyNumbers } from '../../../../src/report/findings/key-numbers.ts';
@@ -28,16 +29,15 @@ const few: Override[] = [
 
 describe('rare events in a run', () => {
   const scenario = load(...few);
-  const run = runScenario(scenario, 1);
+  const works: number[] = [];
+  const run = runScenario(scenario, 1, {
+    onProgress(share, work) {
+      if (share > 0.5) works.push(work);
+      return true;
+    },
+  }) as RunResult;
 
   it('are nearly all of the predicted work if the plain run is short', () => {
-    const works: number[] = [];
-    runScenario(scenario, 1, {
-      onProgress(share, work) {
-        if (share > 0.5) works.push(work);
-        return true;
-      },
-    });
     // After one of twelve cycles.
     expect(works[0]).toBeLessThan(0.3);
     expect(works.at(-1)).toBe(1);

@@ -6,7 +6,7 @@ import type { RunResult } from '../../../../src/engine/measure/result.ts';
 import { summarize } from '../../../../src/engine/measure/summarize.ts';
 import { parseScenario } from '../../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../../src/simulation/run-scenario.ts';
-import { breadth, IS_FULL } from '../../../full.ts';
+import { breadth } from '../../../full.ts';
 
 function run(text: string, seed: number, skip: boolean): RunResult {
   const parsed = parseScenario({ name: 'test', text, sha256: '' }, { force: true });
@@ -46,16 +46,16 @@ const about = (result: RunResult) => story(result, (mcr) => expect.closeTo(mcr, 
 
 describe('simulated time skipped while idle', () => {
   it('leaves the incidents of constant latencies exactly as they are', () => {
-    const scenario = `name: constant\nduration: 4h\n${CONSTANT}
+    const scenario = `name: constant\nduration: 2h\n${CONSTANT}
 faults:
-  - {crash: each node, mtbf: {exponential: 2h}, repair: {exponential: 5min}}
-  - {outage: a random zone, every: {exponential: 2h}, for: 20min}
-  - {pause: leader of store, every: {exponential: 90min}, for: 4s}
+  - {crash: each node, mtbf: {exponential: 1h}, repair: {exponential: 150s}}
+  - {outage: a random zone, every: {exponential: 1h}, for: 10min}
+  - {pause: leader of store, every: {exponential: 45min}, for: 4s}
 `;
     for (const seed of [1]) {
       const skipped = run(scenario, seed, true);
       const simulated = run(scenario, seed, false);
-      expect(skipped.skippedSeconds, `seed ${seed}`).toBeGreaterThan(0.9 * 14_400);
+      expect(skipped.skippedSeconds, `seed ${seed}`).toBeGreaterThan(0.9 * 7200);
       expect(skipped.events).toBeLessThan(simulated.events / 8);
       expect(simulated.skippedSeconds).toBe(0);
       expect(simulated.incidents.length).toBeGreaterThan(1);
@@ -169,14 +169,14 @@ clients: {users: {target: store, arrivals: {poisson: ${rate}/s}, mix: {write: 10
     expect(skipped.fingerprint).toBe(simulated.fingerprint);
   });
 
-  it.runIf(IS_FULL)('agrees with random latencies: overlapping intervals, the same outages', () => {
-    const scenario = `name: random latencies\nduration: 4h
+  it('agrees with random latencies: overlapping intervals, the same outages', () => {
+    const scenario = `name: random latencies\nduration: 2h
 topology: {zones: {a: {nodes: 2}, b: {nodes: 2}, c: {nodes: 1}}}
 services: {store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 250ms}}}
 clients: {probes: {kind: probe, target: store, every: 1s, timeout: 1s}}
 faults:
-  - {crash: each node, mtbf: {exponential: 1h}, repair: {exponential: 5min}}
-  - {partition: [zone a, rest], every: {exponential: 2h}, for: 30s}
+  - {crash: each node, mtbf: {exponential: 30min}, repair: {exponential: 150s}}
+  - {partition: [zone a, rest], every: {exponential: 1h}, for: 30s}
 `;
     const seeds = [11, 12];
     const [skipped, simulated] = [true, false].map((skip) => seeds.map((seed) => run(scenario, seed, skip)));
