@@ -141,7 +141,7 @@ settings:
   # 1,400 writes are in flight, more than any window of messages. A write takes one round trip.
   a long round trip:
     set:
-      duration: 800ms
+      duration: 1500ms
       topology.links.cross-zone.latency: 100ms
       clients.users.arrivals: { schedule: [{ rate: 10/s }, { at: 1ms, rate: 7000/s }] }
     expect: [availability.requests == 100%, latency.users.write.p50 < 230ms]
