@@ -42,8 +42,8 @@ const run = (command, cwd) =>
 /** A long scenario announces its estimate on standard error, and a rough answer too if the machine is slow. */
 const NOTICE_OF_ESTIMATE = /^.*: (estimating by incidents|So far).*\n/gm;
 
-function outputOf(command, cwd) {
-  const { status, stdout, stderr } = run(command, cwd);
+function outputOf(command, cwd, call = run) {
+  const { status, stdout, stderr } = call(command, cwd);
   if (status !== 0 || stderr.replace(NOTICE_OF_ESTIMATE, '') !== '')
     throw new Error(`fivenines ${command} ended with ${status}: ${stderr}`);
   return stdout.trim();
@@ -55,13 +55,13 @@ function shortenedLike(old, output) {
   return [...output.split('\n\n').slice(0, old.split('\n\n').length - 1), '…'].join('\n\n');
 }
 
-/** The page with each command's output as it is today. */
-export function withOutputs(text) {
+/** The page with each command's output as it is today. `call` runs a command in a folder. */
+export function withOutputs(text, call = run) {
   const cwd = readersFolder(text);
   const written = text.replace(COMMAND_AND_OUTPUT, (block, command, old) =>
     block.replace(
       `\`\`\`text\n${old}\`\`\``,
-      () => `\`\`\`text\n${shortenedLike(old, outputOf(command, cwd))}\n\`\`\``,
+      () => `\`\`\`text\n${shortenedLike(old, outputOf(command, cwd, call))}\n\`\`\``,
     ),
   );
   rmSync(cwd, { recursive: true });

@@ -78,7 +78,7 @@ describe('the layers', () => {
 
   it('are mirrored by the folders of the tests', () => {
     const groups = new Set(LAYERS.flat().map(groupOf));
-    const ownFolders = ['bench', 'determinism', 'examples', 'released'];
+    const ownFolders = ['bench', 'budget', 'determinism', 'examples', 'released'];
     const folders = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((entry) => entry.isDirectory());
     expect(folders.map(({ name }) => name).filter((name) => !groups.has(name))).toEqual(ownFolders);
   });

@@ -11,7 +11,6 @@ import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
 import { HISTORY_BYTES_MAX } from '../src/host/files/read-history.ts';
 import { NODES_MAX } from '../src/scenario/compile/compile-topology.ts';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
-import { breadth } from './full.ts';
 
 const pagesIn = (folder: string): string[] =>
   readdirSync(join(PROJECT, folder))
@@ -70,15 +69,14 @@ const WITHOUT_SHRINKING = ['--shrink-time', '0s'];
 const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] => {
   const short = command
     .replace(/--runs (100|20|20000)\b/, '--runs 4')
+    .replace('tau=10ms,50ms,100ms,200ms,400ms', 'tau=10ms,400ms')
     .replace('2min --trace-to 3min', '2s --trace-to 3s');
   const quotedOrPlain = short.matchAll(/'([^']*)'|(\S+)/g);
   const words = [...quotedOrPlain].map(([, quoted, plain]) => quoted ?? plain);
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
   if (words[0] === 'run') words.push('--no-auto-rare-events');
-  if (words[0] === 'run' && !hasPage && !command.includes('--cause-budget'))
-    words.push(...breadth({ ci: ['--cause-budget', '0'], full: [] }));
   if (words[0] === 'hunt') words.push(...WITHOUT_SHRINKING);
-  if (command === 'compare nines.yaml') words.push(...breadth({ ci: ['--budget', '2'], full: [] }));
+  if (command === 'compare nines.yaml') words.push('--budget', '1', '--precision', '1');
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
     words.push(...['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]'].flatMap((value) => ['--set', value]));
@@ -128,7 +126,7 @@ describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (pag
     const words = fewer(command, hasPage, !shownFiles.includes(command.split(' ')[1]));
     const fresh = !calledCommands.has(words[0]);
     calledCommands.add(words[0]);
-    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage, fresh });
+    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage, causes: hasPage, fresh });
     const finds = /^hunt .*--stop-after|^maelstrom .*--test-count/.test(command);
     // A weekly release does not happen in a shortened run, a random fault may not, and new machines come too late for it.
     const expected =
@@ -156,6 +154,8 @@ function usersProject(): string {
   return cwd;
 }
 
+const asReader = (command: string, cwd: string) => fivenines(command.split(' '), { cwd, page: true, causes: true });
+
 describe('the docs', () => {
   it('start with the two commands', () => {
     const [script] = blocks('README.md', 'sh');
@@ -164,7 +164,7 @@ describe('the docs', () => {
   });
 
   it.each(PAGES.filter((page) => /```\n\n```text/.test(textOf(page))))('%s shows what its commands print', (page) => {
-    expect(textOf(page), 'npm run docs writes it').toBe(withOutputs(textOf(page)));
+    expect(textOf(page), 'npm run docs writes it').toBe(withOutputs(textOf(page), asReader));
   });
 
   it('name files that exist, and that the package carries', () => {

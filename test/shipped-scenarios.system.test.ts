@@ -8,8 +8,8 @@ import { expect, it } from 'vitest';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
 import { breadth } from './full.ts';
 
-/** `scenarios-storage.system.test.ts` and `scenario/security.system.test.ts` check these in CI. */
-const CHECKED_ELSEWHERE = /^scenarios.(storage|security)/;
+/** `scenarios-storage`, `scenario/security` and `work` simulate these, and check their expectations. */
+const CHECKED_ELSEWHERE = /^scenarios.(storage|security|shop\.yaml)/;
 /** Their expectations hold only for their runs together. */
 const NEEDS_ALL_RUNS = /liveness-cascade|repair-loop/;
 /** `--runs` would replace their estimates by slow sequential runs. */
@@ -38,9 +38,7 @@ it.each(breadth({ ci: files.filter(([file]) => !CHECKED_ELSEWHERE.test(file)), f
     // A scenario that needs a plug-in names it in its description.
     const plugins = [...text.matchAll(/--plugin (\S+)/g)].flatMap(([, plugin]) => ['--plugin', join(PROJECT, plugin)]);
     const runs = breadth({ ci: lessWork(file), full: [] });
-    // No expectation depends on the experiments on causes.
-    const causes = breadth({ ci: ['--cause-budget', '0'], full: [] });
-    const flags = ['--json', '--no-report', ...causes, '--jobs', '1', ...runs, ...plugins];
+    const flags = ['--json', '--no-report', '--jobs', '1', ...runs, ...plugins];
     const { status, stdout, stderr } = fivenines(['run', join(PROJECT, file), ...flags], { cwd: temporaryFolder() });
     expect(stdout, stderr).not.toBe('');
     const { expectations } = JSON.parse(stdout) as { expectations: { pass: boolean }[] };

@@ -19,6 +19,12 @@ const benchmark = (name: string, duration?: string) => read(`bench/speed/scenari
 const ofRun = (scenario: Scenario, options: RunOptions = {}) => (runScenario(scenario, 1, options) as RunResult).events;
 const ofEstimate = ([estimation]: ReturnType<typeof pilot>) => resultOf(estimation).summary.estimate?.events ?? 0;
 
+let shop: ReturnType<typeof pilot> | undefined;
+function estimateShop() {
+  shop ??= pilot(read('scenarios/shop'));
+  return shop;
+}
+
 const FORWARDED = { fastForward: 'always' } as const;
 
 type Task = [title: string, recorded: number, count: () => number];
@@ -34,9 +40,14 @@ it.each<Task>([
   ['a year of a Raft store, skipping idle time', 295_000, () => ofRun(benchmark('store-year'))],
   ['a year of many nodes, skipping idle time', 220_000, () => ofRun(benchmark('node-years'))],
   ['two months of a pool, fast-forwarded', 1_530_000, () => ofRun(benchmark('pool-year', '60d'))],
-  ['the first samples of the shop', 3_340_000, () => ofEstimate(pilot(read('scenarios/shop')))],
+  ['the first samples of the shop', 3_340_000, () => ofEstimate(estimateShop())],
   ...breadth({ ci: [], full: LARGE }),
 ])('%s takes about %i events', (_, recorded, count) => {
   const events = count();
   expect(Math.abs(events / recorded - 1), `it takes ${events}`).toBeLessThanOrEqual(0.1);
+});
+
+it('the first samples of the shop meet its expectations', () => {
+  const { expectations } = resultOf(estimateShop()[0]);
+  expect(expectations.map(({ pass }) => pass)).toEqual([true, true]);
 });

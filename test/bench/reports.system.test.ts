@@ -25,9 +25,8 @@ it.each(breadth({ ci: [4, 5, 6], full: numbers(40) }))('the report of scenario %
 });
 
 // These generated scenarios are stored, since a number stands for another one as soon as the generator draws a new key.
-// The checks of incidents need no cause experiments.
 it.each([
-  { name: 'outage-in-no-incident-1.yaml', number: 24, causeBudget: 0 },
+  { name: 'outage-in-no-incident-1.yaml', number: 24, causeBudget: 1 },
   { name: 'outage-in-no-incident-2.yaml', number: 54, causeBudget: 0 },
   { name: 'cause-beyond-its-period.yaml', number: 183, causeBudget: 1 },
 ])('the report of $name agrees with itself', ({ name, number, causeBudget }) => {

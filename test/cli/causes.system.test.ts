@@ -15,7 +15,7 @@ faults:
 
 describe('the causes of fivenines run', () => {
   const cwd = folderWith({ 'swap.yaml': SWAP });
-  const run = (...args: string[]) => fivenines(['run', 'swap.yaml', ...args], { cwd });
+  const run = (...args: string[]) => fivenines(['run', 'swap.yaml', ...args], { cwd, causes: true });
   const read = (name: string): string => readFileSync(join(cwd, 'reports/swap', name), 'utf8');
 
   it('are the same in the terminal, on the page and in result.json, on any threads and after --resume', () => {

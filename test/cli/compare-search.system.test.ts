@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { IS_FULL } from '../full.ts';
 import { fivenines, folderWith } from './fivenines.ts';
 
 /** Without any randomness, n servers keep up with 10 n requests a second. */
@@ -48,7 +47,7 @@ it('takes the objective for the goal, and searches a rate', () => {
   expect(answer).toContain('Highest offered load that meets the goal: 20/s.');
 });
 
-it.runIf(IS_FULL)('searches the estimates of a year', () => {
+it('searches the estimates of a year', () => {
   // Each server is down for 1 % of the time, so n of them give 2 n nines, less the requests in flight.
   const text = `name: a
 duration: 1y
@@ -57,7 +56,15 @@ clients: {probes: {kind: probe, target: web, every: 10s}}
 faults: [{kill: each node of web, mtbf: {exponential: 990min}, repair: 10min}]
 expect: [availability.time.nines >= 3]
 `;
-  const { answer, method, goal } = resultOf(text, '--vary', 'services.web.instances=1..3', '--method', 'incidents');
+  const { answer, method, goal } = resultOf(
+    text,
+    '--vary',
+    'services.web.instances=1..3',
+    '--method',
+    'incidents',
+    '--precision',
+    '0.5',
+  );
   expect([method.name, answer]).toEqual(['incidents', expect.stringContaining('that meet the goal: 2.')]);
   expect(goal.variants.slice(0, 2)).toMatchObject([{ verdict: 'missed' }, { verdict: 'met' }]);
 });

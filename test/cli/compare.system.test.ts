@@ -94,7 +94,7 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
   });
 
   it('keeps what was finished when it is interrupted', async () => {
-    const cwd = folderWith({ 'small.yaml': SMALL.replace('duration: 20s', 'duration: 2min') });
+    const cwd = folderWith();
     const child = spawn(process.execPath, [MAIN, 'compare', 'small.yaml', ...VARY, '--runs', '50000', '--jobs', '1'], {
       cwd,
     });
@@ -126,7 +126,10 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
     const many = ['--vary', 'duration=20s..219s:200', '--runs', '200'];
     const child = spawn(process.execPath, [MAIN, 'compare', 'small.yaml', ...many], {
       cwd,
-      env: { ...process.env, NODE_OPTIONS: `--import=${join(import.meta.dirname, 'stop-when-it-reads.mjs')}` },
+      env: {
+        ...process.env,
+        NODE_OPTIONS: `${process.env.NODE_OPTIONS} --import=${join(import.meta.dirname, 'stop-when-it-reads.mjs')}`,
+      },
     });
     let stderr = '';
     child.stderr.on('data', (data: Buffer) => {

@@ -4,12 +4,15 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../src/engine/measure/result.ts';
 import type { Comparison } from '../../src/simulation/compare/comparison.ts';
-import { sampled } from '../full.ts';
 import { fivenines, folderWith } from './fivenines.ts';
 
 function call<Stored>(command: string, text: string, flags: readonly string[], files = {}, page = false) {
   const cwd = folderWith({ 's.yaml': text, ...files });
-  const { stdout, stderr, status } = fivenines([command, 's.yaml', '--out', 'out', ...flags], { cwd, page });
+  const { stdout, stderr, status } = fivenines([command, 's.yaml', '--out', 'out', ...flags], {
+    cwd,
+    page,
+    causes: true,
+  });
   expect(status, stderr).toBe(0);
   const read = (name: string): string => readFileSync(join(cwd, 'out', name), 'utf8');
   const stored = JSON.parse(read(command === 'run' ? 'result.json' : 'comparison.json')) as Stored;
@@ -101,7 +104,7 @@ const DECIDING: [string, string, Record<string, string>][] = [
 ];
 
 describe('run', () => {
-  it.each(sampled(DECIDING, 3))('names a deciding %s, until the file states it (%#)', (name, text, values) => {
+  it.each(DECIDING)('names a deciding %s, until the file states it (%#)', (name, text, values) => {
     const { stored } = run(text);
     expect(stored.defaults?.deciding).toMatchObject([{ name, values }]);
     const stated = run(text, ...Object.entries(values).flatMap((each) => ['--set', each.join('=')])).stored;

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Result } from '../../src/engine/measure/result.ts';
 import type { Comparison } from '../../src/simulation/compare/comparison.ts';
-import { IS_FULL } from '../full.ts';
 import { fivenines, folderWith } from './fivenines.ts';
 
 /** 720,000 requests. The only server is down for 60 of 3,600 seconds, and then takes some seconds to start. */
@@ -48,11 +47,11 @@ it('still reports how keys and sessions move under a balancer that ignores them'
   expect(pools?.web.keysMoved?.mean).toBeCloseTo(3 / 4, 1);
 });
 
-it.runIf(IS_FULL)('is also the method of a search for remedies, but not of named variants', () => {
+it('is also the method of a search for remedies, but not of named variants', () => {
   const cwd = folderWith({ 'hour.yaml': HOUR });
   const compare = (...words: string[]): string =>
     fivenines(['compare', 'hour.yaml', '--no-report', ...words], { cwd }).stdout;
-  const remedies = compare('--budget', '2').replace(/\s+/g, ' ');
+  const remedies = compare('--budget', '1').replace(/\s+/g, ' ');
   expect(remedies).toContain('Steady time was extrapolated; --no-fast-forward turns that off.');
   const named: Comparison = JSON.parse(compare('--vary', 'services.web.serviceTime=1ms,2ms', '--runs', '1', '--json'));
   const extrapolated = named.metrics.findIndex(({ name }) => name === 'extrapolatedSeconds');

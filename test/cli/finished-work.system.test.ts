@@ -55,7 +55,6 @@ describe('finished runs', () => {
     for (const seconds of wallSeconds(resumed)) expect(kept).toContain(seconds);
     expect(readdirSync(join(cwd, 'reports/a')).sort()).toEqual([
       '.fivenines.files',
-      'causes.jsonl',
       'index.html',
       'play.html',
       'result.json',

@@ -61,7 +61,9 @@ clients: {users: {target: web, arrivals: {poisson: 18/s}, timeout: 5s, retry: no
 faults: [{crash: each node, mtbf: {exponential: 30d}, repair: {uniform: 20s..200s}}]
 `;
 
-const FAST_CPU_CLOCK = { NODE_OPTIONS: `--import ${new URL('./fast-cpu-clock.mjs', import.meta.url)}` };
+const FAST_CPU_CLOCK = {
+  NODE_OPTIONS: `${process.env.NODE_OPTIONS} --import ${new URL('./fast-cpu-clock.mjs', import.meta.url)}`,
+};
 
 it.each([
   ['of variants', ['--vary', 'services.web.queue.limit=10,20']],

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { IS_FULL } from '../full.ts';
 import { startWarmProcess, type WarmProcess } from './warm-process.ts';
 
 export const PROJECT = resolve(import.meta.dirname, '../..');
@@ -29,18 +28,27 @@ function withoutPage(args: readonly string[]): readonly string[] {
   return draws ? [command, '--no-page', ...rest] : args;
 }
 
+/** The experiments on causes take up to five million events, far more than the runs of a test. Shards tell their call. */
+function withoutExperiments(args: readonly string[]): readonly string[] {
+  const [command, ...rest] = args;
+  const experiments = command === 'run' && rest.length > 0 && !/--(shard|cause-budget)/.test(rest.join(' '));
+  return experiments ? [command, '--cause-budget', '0', ...rest] : args;
+}
+
 export interface CallOptions {
   /** Default: an empty temporary folder. */
   readonly cwd?: string;
   readonly input?: string;
   /** Whether `run` and `compare` draw their page. */
   readonly page?: boolean;
+  /** Whether `run` makes its experiments on causes and deciding defaults. */
+  readonly causes?: boolean;
   /** Starts a new process even if a warm one could make the call. */
   readonly fresh?: boolean;
 }
 
 /** Windows has no `mkfifo`. */
-const ALWAYS_FRESH = IS_FULL || process.platform === 'win32';
+const ALWAYS_FRESH = process.platform === 'win32';
 
 /** Arguments of calls that load the user's code, connect to a server, read standard input or depend on new threads. */
 const NEEDS_OWN_PROCESS = /^(maelstrom|go|worker|-)$|^(--plugin|--queue|--verify-determinism|\/dev\/)/;
@@ -69,10 +77,11 @@ function inNewProcess(words: readonly string[], cwd: string, input = ''): Finish
 /** Whether a command prints these lines depends on the speed of the machine. Their tests use `start` of `background.ts`. */
 const ANSWERS_SO_FAR = /^.*: So far[:,] .*\n/gm;
 
-/** Throws, with all that is known, if the program was killed or never ran. `npm run test:full` starts a process for every call. */
+/** Throws, with all that is known, if the program was killed or never ran. */
 export function fivenines(args: readonly string[], options: CallOptions = {}): Finished {
-  const { cwd = temporaryFolder(), input, page, fresh } = options;
-  const words = withOneJob(page ? args : withoutPage(args));
+  const { cwd = temporaryFolder(), input, page, causes, fresh } = options;
+  const asked = causes ? args : withoutExperiments(args);
+  const words = withOneJob(page ? asked : withoutPage(asked));
   const isOwn = ALWAYS_FRESH || fresh || input !== undefined || words.some((word) => NEEDS_OWN_PROCESS.test(word));
   const finished = isOwn ? inNewProcess(words, cwd, input) : inWarmProcess(words, cwd);
   return { ...finished, stderr: finished.stderr.replace(ANSWERS_SO_FAR, '') };

@@ -2,7 +2,6 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { IS_FULL } from '../full.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { fivenines, folderWith, PROJECT, temporaryFolder } from './fivenines.ts';
 
@@ -53,7 +52,7 @@ describe.skipIf(!hasGo)('go test (needs go)', { timeout: BUILD_TIMEOUT_MS }, () 
     expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
   });
 
-  it.runIf(IS_FULL)('gives the same result when it is resumed and when it is merged from shards', () => {
+  it('gives the same result when it is resumed and when it is merged from shards', () => {
     const [cwd, flags] = [temporaryFolder(), '-run DoubleVote --seeds 30'];
     goTest('-run DoubleVote --seeds 20', cwd);
     const resumed = goTest(`${flags} --resume --json`, cwd);

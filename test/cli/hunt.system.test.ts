@@ -6,7 +6,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { bundleMutant } from '../../bench/mutants/bundle.ts';
 import { MUTANTS } from '../../bench/mutants/mutants.ts';
 import type { HuntResult } from '../../src/host/campaigns/hunt/hunt-files.ts';
-import { IS_FULL } from '../full.ts';
 import { until } from './background.ts';
 import { fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
 
@@ -95,7 +94,7 @@ describe('fivenines hunt', () => {
     expect(JSON.parse(again.stdout).violations[0]).toMatchObject({ property, detail, atSeconds });
   });
 
-  it.runIf(IS_FULL)('finds the same, however many threads look', () => {
+  it('finds the same, however many threads look', () => {
     // Every vote shows this bug, so most runs fail. The hunt grows until two have, whatever plans the seed gives.
     const crashes = ['--faults', 'crash', '--voters', '3', '--spares', '0', '--no-admin-operations', ...broken('E4')];
     const huntWith = (runs: number, jobs: number) =>

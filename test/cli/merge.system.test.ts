@@ -32,7 +32,7 @@ describe('what shards make', () => {
     shard(run, 2, 2);
     const merged = merge('reports/small-2-of-2', 'reports/small-1-of-2', '--json');
     expect(merged).toMatchObject({ status: 0, stderr: '' });
-    const whole = fivenines([...run, '--out', 'whole', '--json'], { cwd });
+    const whole = fivenines([...run, '--out', 'whole', '--json'], { cwd, causes: true });
     expect(withoutWallTimes(merged.stdout)).toBe(withoutWallTimes(whole.stdout));
     const { length } = fileOf(cwd, 'whole/runs.jsonl');
     expect(length).toBeGreaterThan(1000);

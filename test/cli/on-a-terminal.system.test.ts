@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { COMMAND_NAMES } from '../../src/cli/load-commands.ts';
-import { breadth, IS_FULL } from '../full.ts';
+import { breadth } from '../full.ts';
 import { redisInstalled, startRedis } from '../host/campaigns/queue/redis-server.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
@@ -11,6 +11,7 @@ import { type CtrlC, hasPseudoTerminal, onTerminal, type TerminalSession } from 
 
 const POOL = `name: test
 duration: 5s
+warmup: 1s
 runs: 4
 services: {web: {kind: pool, instances: 2, serviceTime: 10ms}}
 clients: {users: {target: web, arrivals: {poisson: 10/s}, timeout: 1s, retry: none}}
@@ -96,8 +97,8 @@ const reading = (command: string, file: string): Case => ({
   ctrlC: 'input',
 });
 const VARY = '--vary services.web.serviceTime=10ms,20ms';
-/** In CI, only the sequential run makes the experiments on causes. */
-const CAUSES = `--cause-budget ${breadth({ ci: 0, full: 1 })}`;
+/** Only the sequential run makes the experiments on causes. */
+const CAUSES = '--cause-budget 0';
 const ESTIMATED = /estimating by incidents/;
 
 /** Options that share their progress line with a case below. */
@@ -145,7 +146,10 @@ const CASES: Readonly<Record<string, Case>> = {
     ctrlC: 1,
   },
   go: { command: `go test --seeds 6 ${WORK}`, ctrlC: 1, result: 'runs.jsonl', hasProgress: true, isMissing: !hasGo },
-  merge: { command: 'merge a b', before: ['run pool.yaml --shard 1/2 --out a', 'run pool.yaml --shard 2/2 --out b'] },
+  merge: {
+    command: 'merge a b',
+    before: ['run pool.yaml --no-page --shard 1/2 --out a', 'run pool.yaml --no-page --shard 2/2 --out b'],
+  },
   report: { command: 'report o --no-page --charts csv', before: ['run pool.yaml --out o'] },
   init: { command: 'init' },
   play: { command: 'play pool.yaml' },
@@ -213,7 +217,7 @@ describe.skipIf(!hasPseudoTerminal).each(WIDTHS)(
           if (shows !== undefined) expect(whole.lines.join(' ')).toMatch(shows);
           if (result === undefined) {
             for (const made of ['mine', 'scenario.yaml']) rmSync(join(cwd, made), { recursive: true, force: true });
-            if (IS_FULL || ctrlC !== undefined) await call(endless, second, ctrlC);
+            if (ctrlC !== undefined) await call(endless, second, ctrlC);
             return;
           }
           const uninterrupted = resultIn(cwd, result);

@@ -2,11 +2,13 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { getOrCreate } from '../../src/core/get-or-create.ts';
 import { run } from '../../src/index.ts';
 import { start, until } from './background.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
 
 const POOL = `duration: 5s
+warmup: 1s
 runs: 2
 services: {web: {kind: pool, instances: 2, serviceTime: 10ms}}
 clients: {users: {target: web, arrivals: {poisson: 5/s}, timeout: 1s, retry: none}}
@@ -31,7 +33,26 @@ const LIST = '.fivenines.files';
 
 function call(command: string, cwd: string) {
   const words = command.split(' ').map((word) => (word.startsWith('examples/') ? join(PROJECT, word) : word));
-  return fivenines(words, { cwd, page: true, fresh: words[0] === 'grade' || words.includes('--algorithms') });
+  return fivenines(words, {
+    cwd,
+    page: true,
+    causes: true,
+    fresh: words[0] === 'grade' || words.includes('--algorithms'),
+  });
+}
+
+/** The tests that only need the output of a command share one call of it. */
+const firstCalls = new Map<string, { readonly cwd: string; readonly status: number; readonly stderr: string }>();
+
+/** Returns a project in which the command has written to `clean/`, and which has no folder `o/`. */
+function afterFirstCall(command: string, before: readonly string[] = []) {
+  const first = getOrCreate(firstCalls, command, () => {
+    const cwd = folderWith(FILES);
+    for (const each of before) call(each, cwd);
+    return { cwd, ...call(`${command} --out ${join(cwd, 'clean')}`, cwd) };
+  });
+  rmSync(join(first.cwd, 'o'), { recursive: true, force: true });
+  return first;
 }
 
 function filesIn(folder: string): Record<string, string> {
@@ -68,9 +89,7 @@ describe("a folder with the user's files under every name that a command writes"
     ['maelstrom test -w txn-list-append --bin examples/maelstrom/txn.ts --time-limit 1', []],
     ['grade raft-vote votes --runs 100', []],
   ])('loses no byte to %s', (command, before) => {
-    const cwd = folderWith(FILES);
-    for (const each of before) call(each, cwd);
-    const clean = call(`${command} --out ${join(cwd, 'clean')}`, cwd);
+    const { cwd, ...clean } = afterFirstCall(command, before);
     expect(clean.status, clean.stderr).toBeLessThan(2);
     const written = filesIn(join(cwd, 'clean'));
     for (const [name, text] of Object.entries(written).filter(([name]) => name.endsWith('.html')))
@@ -233,19 +252,18 @@ describe('a second command', () => {
 
 describe('a folder without a list, as earlier releases wrote it', () => {
   it.each([
-    'run x.yaml --charts svg,csv --records',
-    'run year.yaml --precision 1',
-    `compare x.yaml ${VARY}`,
+    'run x.yaml --charts svg,csv,spec --records --trace t.jsonl',
+    'run year.yaml --precision 1 --charts csv',
+    `compare x.yaml ${VARY} --records`,
     'compare x.yaml --budget 2',
     'compare map.yaml',
     'compare x.yaml y.yaml --algorithms class --no-page',
     'maelstrom test -w txn-list-append --bin examples/maelstrom/txn.ts --time-limit 1',
     'grade raft-vote votes --runs 100',
   ])('is used again by %s, which keeps what it replaces', (command) => {
-    const cwd = folderWith(FILES);
-    const { status } = call(`${command} --out first`, cwd);
+    const { cwd, status } = afterFirstCall(command);
     const folder = join(cwd, 'o');
-    cpSync(join(cwd, 'first'), folder, { recursive: true, filter: (path) => !path.endsWith(LIST) });
+    cpSync(join(cwd, 'clean'), folder, { recursive: true, filter: (path) => !path.endsWith(LIST) });
     const own = ['charts/mine.svg', 'charts/latency.png', 'incidents/mine.yaml', 'notes.html'];
     put(folder, own);
     const before = filesIn(folder);

@@ -68,7 +68,7 @@ describe('an expectation on a withheld interval', () => {
 
   it('ends compare with exit code 3', () => {
     const cwd = folderWith({ 'a.yaml': `${UNDECIDED}compare: {vary: {clients.probes.every: [2s, 4s]}}\n` });
-    const { status, stdout } = fivenines(['compare', 'a.yaml', '--json', '--jobs', '1'], { cwd });
+    const { status, stdout } = fivenines(['compare', 'a.yaml', '--json', '--jobs', '1', '--runs', '5'], { cwd });
     const { variants, expectations } = JSON.parse(stdout) as Comparison;
     expect(status).toBe(3);
     expect(variants[0].means[0]).toMatchObject({ mean: 1, ci95: null });

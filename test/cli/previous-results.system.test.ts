@@ -3,7 +3,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../full.ts';
 import { start, until } from './background.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
 
@@ -54,7 +53,7 @@ describe('the result of an earlier command', () => {
   ])('is renamed when %s fails, and removed when it is replaced', (command, file, mistakes) => {
     const cwd = folderWith(FILES);
     const folder = join(cwd, file, '..');
-    for (const mistake of sampled(mistakes, 3)) {
+    for (const mistake of mistakes) {
       expect(call(command, cwd).status).toBe(0);
       const before = contentsOf(folder);
       expect(Object.keys(before).filter((name) => name.includes('previous'))).toEqual([]);

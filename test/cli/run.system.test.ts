@@ -24,7 +24,7 @@ const json = (args: string[], cwd: string): Result => {
 describe('fivenines run', () => {
   it('prints a summary, writes a report and exits with 0', () => {
     const cwd = folderWith();
-    const { status, stdout, stderr } = fivenines(['run', 'small.yaml'], { cwd, page: true });
+    const { status, stdout, stderr } = fivenines(['run', 'small.yaml'], { cwd, page: true, causes: true });
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toMatch(/^small\n\n[\d.]+ % available: down for /);
@@ -63,13 +63,7 @@ describe('fivenines run', () => {
     for (const page of ['index.html', 'play.html']) new OutputFolder(cwd).write(page, 'old');
     const { stdout } = fivenines(['run', 'small.yaml', '--runs', '1', '--out', '.', '--no-page'], { cwd, page: true });
     expect(stdout).toContain('Report    result.json');
-    expect(readdirSync(cwd).sort()).toEqual([
-      '.fivenines.files',
-      'causes.jsonl',
-      'result.json',
-      'runs.jsonl',
-      'small.yaml',
-    ]);
+    expect(readdirSync(cwd).sort()).toEqual(['.fivenines.files', 'result.json', 'runs.jsonl', 'small.yaml']);
   });
 
   it('writes a Perfetto trace and the charts as files', () => {
@@ -177,7 +171,7 @@ describe('fivenines run', () => {
 
   it('writes the whole report even when no reader reads the summary to its end', async () => {
     const cwd = folderWith();
-    const child = spawn(process.execPath, [MAIN, 'run', 'small.yaml', '--runs', '1'], { cwd });
+    const child = spawn(process.execPath, [MAIN, 'run', 'small.yaml', '--runs', '1', '--cause-budget', '0'], { cwd });
     child.stdout.destroy();
     expect(await new Promise((done) => child.on('close', done))).toBe(0);
     expect(existsSync(join(cwd, 'reports/small/index.html'))).toBe(true);
@@ -185,7 +179,7 @@ describe('fivenines run', () => {
 
   it.runIf(existsSync('/dev/full'))('says so when standard output or a trace cannot be written', async () => {
     const cwd = folderWith();
-    const command = `"${process.execPath}" "${MAIN}" run small.yaml --no-report --runs 1`;
+    const command = `"${process.execPath}" "${MAIN}" run small.yaml --no-report --runs 1 --cause-budget 0`;
     const full = spawnSync('sh', ['-c', `${command} > /dev/full`], { cwd, encoding: 'utf8' });
     expect(full.stderr).toBe('fivenines: cannot write to standard output: no space left on the device\n');
     expect(full.status).toBe(2);
@@ -228,7 +222,7 @@ describe('fivenines run', () => {
 
   it('keeps what was finished when it is interrupted, and resumes', async () => {
     const cwd = folderWith({
-      'long.yaml': SMALL.replace('duration: 20s', 'duration: 1min').replace('runs: 3', 'runs: 1000000'),
+      'long.yaml': SMALL.replace('runs: 3', 'runs: 1000000'),
     });
     const child = spawn(process.execPath, [MAIN, 'run', 'long.yaml', '--jobs', '1'], { cwd });
     let stderr = '';

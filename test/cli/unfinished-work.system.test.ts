@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../full.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { start, until } from './background.ts';
 import { folderWith, MAIN, PROJECT } from './fivenines.ts';
@@ -48,18 +47,13 @@ describe('a plug-in', () => {
     expect((await runs('--jobs 1 --seed 2')).slice(0, 3)).toEqual(all.slice(1));
   });
 
-  it.each(
-    sampled(
-      [
-        'Date.now()',
-        'performance.now()',
-        'new Date()',
-        'process.hrtime.bigint()',
-        'new Intl.DateTimeFormat().format()',
-      ],
-      2,
-    ),
-  )('gets a warning for %s', async (clock) => {
+  it.each([
+    'Date.now()',
+    'performance.now()',
+    'new Date()',
+    'process.hrtime.bigint()',
+    'new Intl.DateTimeFormat().format()',
+  ])('gets a warning for %s', async (clock) => {
     const { status, stdout, stderr } = await call(`${RUN} --json --jobs 1`, balancer(`${clock}; return 0`));
     const warning = expect.stringMatching(/reads the wall clock with \S+ at mine\.mjs:5:/);
     expect([status, JSON.parse(stdout).warnings, stderr]).toEqual([0, [warning], warning]);

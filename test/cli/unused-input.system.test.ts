@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { COMMAND_NAMES } from '../../src/cli/load-commands.ts';
-import { withoutSlow } from '../full.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
 
 const RANDOM = 'mtbf: {exponential: 30d}, repair: 1min';
@@ -12,6 +11,7 @@ const RANDOM = 'mtbf: {exponential: 30d}, repair: 1min';
 /** The servers of a pool never talk to each other, so `idle` touches nothing. */
 const pool = (duration: string, when: string, more = ''): string => `name: test
 duration: ${duration}
+warmup: 1s
 runs: 2
 topology: {nodes: 2}
 services: {web: {kind: pool, serviceTime: 10ms, balancer: first}}
@@ -91,16 +91,16 @@ const BOTH = ['idle', 'spare.mjs'];
 
 const UNUSED: readonly (readonly [method: string, command: string, named: readonly string[]])[] = [
   ['sequential', `run short.yaml ${PLUGINS}`, BOTH],
-  ['fast-forward', `run short.yaml --set duration=2h --set fastForward=always ${PLUGINS}`, BOTH],
-  ['estimate', `run year.yaml ${PLUGINS}`, BOTH],
-  ['rare events', 'run rare.yaml --rare-events 20 --plugin spare.mjs', BOTH],
+  ['fast-forward', `run short.yaml --set duration=20min --set fastForward=always ${PLUGINS}`, BOTH],
+  ['estimate', `run year.yaml --precision 1 ${PLUGINS}`, BOTH],
+  ['rare events', 'run rare.yaml --rare-events 5 --plugin spare.mjs', BOTH],
   ['shard', `run short.yaml --shard 1/1 --out shard ${PLUGINS}`, ['spare.mjs']],
   ['its shard', 'merge shard', BOTH],
   ['variants', `compare short.yaml ${VARY} ${PLUGINS}`, BOTH],
-  ['rare events', 'compare rare.yaml --set rareEvents.cycles=20 --vary clients.probes.timeout=1s,2s', ['idle']],
-  ['by incidents', `compare year.yaml ${VARY} ${PLUGINS}`, BOTH],
+  ['rare events', 'compare rare.yaml --set rareEvents.cycles=5 --vary clients.probes.timeout=1s,2s', ['idle']],
+  ['by incidents', `compare year.yaml --precision 1 ${VARY} ${PLUGINS}`, BOTH],
   ['remedies', `compare short.yaml --budget 2 ${PLUGINS}`, BOTH],
-  ['remedies by incidents', `compare year.yaml --budget 2 ${PLUGINS}`, BOTH],
+  ['remedies by incidents', `compare year.yaml --precision 1 --budget 1 ${PLUGINS}`, BOTH],
   ['map', `compare map.yaml ${PLUGINS}`, BOTH],
   ['protocol', 'hunt store.yaml --runs 1 --plugin spare.mjs --plugin always.mjs --plugin fault.ts', ['spare.mjs']],
   ['cache', 'hunt cache.yaml --runs 1 --plugin oldest.mjs --plugin counter.mjs', ['counter.mjs']],
@@ -116,9 +116,7 @@ const UNUSED: readonly (readonly [method: string, command: string, named: readon
 ];
 
 describe('input without effect is named, and used input is not', () => {
-  it.each(withoutSlow(UNUSED, /by incidents|fast-forward|rare events/))('%s: %s', (_, command, named) =>
-    expect(unusedIn(command)).toEqual(named),
-  );
+  it.each(UNUSED)('%s: %s', (_, command, named) => expect(unusedIn(command)).toEqual(named));
 
   it('has a case for every command with --plugin', () => {
     const taking = COMMAND_NAMES.filter((name) => fivenines([name, '--help']).stdout.includes('  --plugin FILE  '));

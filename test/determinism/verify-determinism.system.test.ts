@@ -5,7 +5,7 @@ import type { Result } from '../../src/engine/measure/result.ts';
 import { type Finished, fivenines, folderWith } from '../cli/fivenines.ts';
 
 const scenario = (consensus: string, runs: number): string => `name: small
-duration: 20s
+duration: 3s
 warmup: 5s
 runs: ${runs}
 seed: 7

@@ -13,7 +13,6 @@ import { initialState } from '../../src/playground/lab/lab-state.ts';
 import { readLab } from '../../src/playground/lab/read-lab.ts';
 import { STARTERS } from '../../src/playground/lab/starters.ts';
 import type { ComparedRun } from '../../src/simulation/compare/assemble-comparison.ts';
-import { IS_FULL, withoutSlow } from '../full.ts';
 import '../../src/service-kinds/registry.ts';
 
 const LABS = new URL('../../scenarios/labs/', import.meta.url);
@@ -126,21 +125,18 @@ it('the retry budget of 10 % allows no more than that', () => {
   expect(open('8-retry-storm.yaml').means('pools.web.retryShare')[2]).toBeLessThan(0.1);
 });
 
-it.each(withoutSlow(Object.entries(SOLUTIONS), /autoscalers|lru/))(
-  '%s is not won by its starter, but by following its text',
-  (file, intended) => {
-    const { spec, keys, runsOf } = open(file);
-    const builtIn = keys.flatMap((_, variant) => runsOf(variant));
-    const { code } = STARTERS[spec.own!.functionName];
-    const [starter, solution] = [code, intended].map((text) => {
-      const own = open(file, text);
-      return own.lab.results([...builtIn, ...own.runsOf(keys.length)]).standing?.text;
-    });
-    expect(code.trimEnd().split('\n').length).toBeLessThan(10);
-    expect(starter).toMatch(/^Yours (is in place|has .* but does not meet)/);
-    expect(solution).toMatch(/^Yours beats them all/);
-  },
-);
+it.each(Object.entries(SOLUTIONS))('%s is not won by its starter, but by following its text', (file, intended) => {
+  const { spec, keys, runsOf } = open(file);
+  const builtIn = keys.flatMap((_, variant) => runsOf(variant));
+  const { code } = STARTERS[spec.own!.functionName];
+  const [starter, solution] = [code, intended].map((text) => {
+    const own = open(file, text);
+    return own.lab.results([...builtIn, ...own.runsOf(keys.length)]).standing?.text;
+  });
+  expect(code.trimEnd().split('\n').length).toBeLessThan(10);
+  expect(starter).toMatch(/^Yours (is in place|has .* but does not meet)/);
+  expect(solution).toMatch(/^Yours beats them all/);
+});
 
 /** Functions that measure nothing, but know the file and its first run. */
 const TIMETABLES: readonly (readonly [file: string, code: string])[] = [
@@ -152,21 +148,22 @@ const TIMETABLES: readonly (readonly [file: string, code: string])[] = [
   ['10-beat-the-autoscalers.yaml', 'export const scale = ({ time }) => (time < 300 ? 14 : time < 780 ? 12 : 6);'],
 ];
 
-it.each(withoutSlow(TIMETABLES, /autoscalers/))('%s is not won by %s', (file, code) => {
+it.each(TIMETABLES)('%s is not won by %s', (file, code) => {
   const { lab, keys, runsOf } = open(file, code);
   const { standing } = lab.results(keys.flatMap((_, variant) => runsOf(variant)));
   expect(standing?.text).toMatch(/^Yours (is in place|has .* but does not meet)/);
 });
 
-it.runIf(IS_FULL)('the popular keys of 11-beat-lru.yaml differ from seed to seed', () => {
+it('the popular keys of 11-beat-lru.yaml differ from seed to seed', () => {
   const popular = new Set<string>();
   const code = `let calls = 0;
     export function evict(entries) {
-      if (++calls === 1000) console.log(entries.reduce((a, b) => (b.hits > a.hits ? b : a)).key);
-      return entries.reduce((a, b) => (b.hits < a.hits ? b : a));
+      if (++calls < 1000) return entries.reduce((a, b) => (b.hits < a.hits ? b : a));
+      console.log(entries.reduce((a, b) => (b.hits > a.hits ? b : a)).key);
+      throw new Error('The rest of the run is not needed.');
     }`;
   const { lab, keys, seeds } = open('11-beat-lru.yaml', code, undefined, (line) => popular.add(line()));
-  for (const seed of seeds) lab.run(keys.length - 1, seed);
+  for (const seed of seeds) expect(() => lab.run(keys.length - 1, seed)).toThrow('not needed');
   expect(popular.size).toBe(seeds.length);
 });
 

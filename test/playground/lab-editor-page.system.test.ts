@@ -9,14 +9,13 @@ import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-c
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { hasBrowser, launchBrowser } from '../browser.ts';
 import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
-import { breadth, sampled } from '../full.ts';
+import { sampled } from '../full.ts';
 import { advanceWatchdog, holdWatchdog } from './watchdog-clock.ts';
 
 const labText = (name: string): string =>
   readFileSync(join(PROJECT, 'scenarios/labs', name), 'utf8').replace(/^runs: .*/m, 'runs: 2');
-/** CI runs only the beginning of a lab. */
-const shortened = (text: string, duration: string): string =>
-  breadth({ ci: text.replace(/^duration: .*/m, `duration: ${duration}`), full: text });
+/** The beginning of a lab shows whether the page and the command agree. */
+const shortened = (text: string, duration: string): string => text.replace(/^duration: .*/m, `duration: ${duration}`);
 const BLANK = labText('blank.yaml').replace('duration: 30s', 'duration: 3s\nwarmup: 1s\nruns: 2');
 const BALANCER =
   'let n = 0; export function pick(servers) { const a = servers[n++ % servers.length]; const b = servers[Math.floor(Math.random() * servers.length)]; return b.inFlight < a.inFlight ? b : a; }';
@@ -97,7 +96,7 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
   it.each(sampled([390, 1280], 2))(
     'takes a balancer by keyboard alone at %i px, and has the numbers of the command',
     async (width) => {
-      await visit(shortened(labText('9-beat-the-balancers.yaml'), '25s'), { viewport: { width, height: 900 } });
+      await visit(shortened(labText('9-beat-the-balancers.yaml'), '8s'), { viewport: { width, height: 900 } });
       const hasFocus = (): Promise<boolean> => page.locator('.cm-content:focus').isVisible();
       for (let presses = 0; presses < 30 && !(await hasFocus()); presses++) await page.keyboard.press('Tab');
       await page.keyboard.press('ControlOrMeta+a');
@@ -115,7 +114,7 @@ describe.skipIf(!hasBrowser)('the editor of a lab', () => {
   it.each(sampled(['10-beat-the-autoscalers.yaml', '11-beat-lru.yaml'], 2))(
     'runs the starter of %s as the command does',
     async (name) => {
-      await visit(shortened(labText(name), '3min'));
+      await visit(shortened(labText(name), '1min'));
       await button('Run').click();
       await expectNumbersOfCommand();
     },

@@ -83,7 +83,11 @@ describe.skipIf(!hasBrowser)('a lab', () => {
   it.each(breadth({ ci: ['4-raft-and-paxos.yaml'], full: withPrediction }))(
     '%s works by mouse and keyboard at both widths, and has the numbers of the command',
     async (name) => {
-      await visit(textOf(name));
+      await visit(
+        textOf(name)
+          .replace(/^runs: .*\n/m, '')
+          .replace(/^duration:/m, 'runs: 5\n$&'),
+      );
       await page.waitForSelector('.choices');
       expect(await page.locator('.plot').count()).toBe(0);
       await page.locator('.choices button').first().press('Enter');

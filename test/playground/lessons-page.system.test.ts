@@ -10,7 +10,6 @@ import { readScene, writePlayground } from '../../src/host/files/write-playgroun
 import type { Scene } from '../../src/playground/embedded-data.ts';
 import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { PROJECT, temporaryFolder } from '../cli/fivenines.ts';
-import { sampled } from '../full.ts';
 
 const LESSONS = ['13-lesson-raft', '14-lesson-paxos', '15-lesson-balancing'];
 const [RAFT, , BALANCING, REPAIR] = [0, 1, 2, 3];
@@ -126,18 +125,16 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
     for (const label of ENDS[scene]) await page.waitForSelector(`.machine[aria-label="${label}"]`);
   }
 
-  it.each(
-    sampled(
-      LESSONS.map((name, scene) => [name, scene] as const),
-      3,
-    ),
-  )('leads through %s at 390 and 1280 px', async (_, scene) => {
-    await visit(390, `#scene=${scene}`);
-    await followLesson(scene, 390);
-    await page.setViewportSize({ width: 1280, height: HEIGHTS[1280] });
-    await press('.to-lesson button');
-    await followLesson(scene, 1280);
-  });
+  it.each(LESSONS.map((name, scene) => [name, scene] as const))(
+    'leads through %s at 390 and 1280 px',
+    async (_, scene) => {
+      await visit(390, `#scene=${scene}`);
+      await followLesson(scene, 390);
+      await page.setViewportSize({ width: 1280, height: HEIGHTS[1280] });
+      await press('.to-lesson button');
+      await followLesson(scene, 1280);
+    },
+  );
 
   it('runs the timeouts down on the way to a step, also after a reload', async () => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });

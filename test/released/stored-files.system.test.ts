@@ -15,7 +15,7 @@ function copyOfStored() {
   cpSync(join(import.meta.dirname, 'stored'), cwd, { recursive: true });
   const inProject = (word: string) => (word.startsWith('examples/') ? join(PROJECT, word) : word);
   return {
-    call: (words: string) => fivenines(words.split(' ').map(inProject), { cwd }),
+    call: (words: string, causes = false) => fivenines(words.split(' ').map(inProject), { cwd, causes }),
     read: (file: string) => readFileSync(join(cwd, file), 'utf8'),
   };
 }
@@ -31,7 +31,7 @@ it.each([
 ])('--resume reads the journal %s, keeps its records and adds its own', (journal, command, code) => {
   const { call, read } = copyOfStored();
   const before = read(journal);
-  const { status, stderr } = call(`${command} --out ${dirname(journal)} --resume`);
+  const { status, stderr } = call(`${command} --out ${dirname(journal)} --resume`, journal.endsWith('causes.jsonl'));
   expect(status, stderr).toBe(code);
   expect(read(journal).slice(0, before.length)).toBe(before);
   expect(read(journal).length).toBeGreaterThan(before.length);

@@ -36,7 +36,7 @@ describe.skipIf(!hasBrowser)('the pages', () => {
     browser = await launchBrowser();
     cwd = folderWith({ 'a.yaml': SCENARIO });
     for (const [name, command] of Object.entries(COMMANDS))
-      expect(fivenines([...command, '--out', name], { cwd, page: true }).status).toBe(0);
+      expect(fivenines([...command, '--out', name], { cwd, page: true, causes: true }).status).toBe(0);
   });
   afterAll(() => browser?.close());
   afterEach(() => page.close());

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { folderWith, PROJECT } from '../cli/fivenines.ts';
-import { breadth, withoutSlow } from '../full.ts';
+import { breadth } from '../full.ts';
 
 const GUIDE = readFileSync(join(PROJECT, 'docs/guides/testing-a-protocol.md'), 'utf8');
 
@@ -184,16 +184,11 @@ describe('under vitest', () => {
   });
 });
 
-it.each(
-  withoutSlow(
-    [
-      ['vitest', 2, () => vitest('seeds-vitest.test.js')],
-      ['node --test', 2, () => node(['--test', 'seeds-node.test.js'])],
-      ['a script', 1, () => node(['--input-type=module', '-e', "await (await import('./seeds.js')).checkSeeds()"])],
-    ],
-    /node --test/,
-  ),
-)('under %s, each test names once the gaps that all its checks have', (_, tests, run) => {
+it.each([
+  ['vitest', 2, () => vitest('seeds-vitest.test.js')],
+  ['node --test', 2, () => node(['--test', 'seeds-node.test.js'])],
+  ['a script', 1, () => node(['--input-type=module', '-e', "await (await import('./seeds.js')).checkSeeds()"])],
+])('under %s, each test names once the gaps that all its checks have', (_, tests, run) => {
   const { status, output } = run();
   expect(status).toBe(0);
   expect(output.match(/counter passed.*| {2}- .*/g)).toEqual(

@@ -13,7 +13,6 @@ import { defaultFaults, faultsWithoutRestarts } from '../../../src/search/hunt/g
 import { effectOf, hasKnownEffect } from '../../../src/simulation/shortcuts/fault-schedule/fault-effect.ts';
 import { checkFault } from '../../../src/testing/conformance/check-fault.ts';
 import { demandDeclaredEffects } from '../../../src/testing/conformance/demand-declared-effects.ts';
-import { sampled } from '../../full.ts';
 import { runText } from '../service-runtime/run-text.ts';
 
 const STORE = `duration: 20s
@@ -76,21 +75,16 @@ describe('a new fault is one declaration and one registration', () => {
     },
   );
 
-  it.each(
-    sampled(
-      [
-        ['crash', 'for: 5s'],
-        ['kill', 'for: 5s'],
-        ['pause', 'for: 5s'],
-        ['isolate', 'for: 5s'],
-        ['wipe', 'for: 5s'],
-        ['clock-rush', 'by: 3s'],
-        ['clock-drift', 'rate: 5%, for: 10s'],
-        ['delete-data', 'share: 50%'],
-      ],
-      2,
-    ),
-  )('a copy of %s gives the same run, causes and verdicts', (name, settings) => {
+  it.each([
+    ['crash', 'for: 5s'],
+    ['kill', 'for: 5s'],
+    ['pause', 'for: 5s'],
+    ['isolate', 'for: 5s'],
+    ['wipe', 'for: 5s'],
+    ['clock-rush', 'by: 3s'],
+    ['clock-drift', 'rate: 5%, for: 10s'],
+    ['delete-data', 'share: 50%'],
+  ])('a copy of %s gives the same run, causes and verdicts', (name, settings) => {
     const outcome = (kind: string) => {
       const { fingerprint, violations, incidents } = runText(
         `${STORE}\nfaults: [{${kind}: nodes of store, name: planted, at: 5s, ${settings}}]`,

@@ -8,7 +8,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSyn
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith, PROJECT, SMALL } from '../../cli/fivenines.ts';
+import { fivenines, folderWith, PROJECT, SMALL } from '../../cli/fivenines.ts';
 import { breadth } from '../../full.ts';
 import { CRASH, withoutWallTimes, YEAR } from './scenarios.ts';
 
@@ -69,7 +69,7 @@ it('returns the JSON of its commands under Node and vitest, and neither prints n
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(readdirSync(cwd).sort()).toEqual([...before, 'estimate'].sort());
   const printed = COMMANDS.map((command) =>
-    withoutWallTimes(node(MAIN, ...command.split(' '), '--json', '--no-page', '--jobs=1').stdout),
+    withoutWallTimes(fivenines([...command.split(' '), '--json'], { cwd }).stdout),
   );
   expect(printed).toMatchObject([
     { runs: { length: 3 } },
