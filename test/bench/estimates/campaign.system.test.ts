@@ -52,7 +52,8 @@ describe('the campaign of estimates', () => {
     });
     const count = (verdict: string) => verdicts.filter((each) => each === verdict).length;
     expect(count('far')).toBe(0);
-    expect(count('covers')).toBeGreaterThan(Math.min(20, 5 * numbers.length));
+    // A single scenario has five comparisons.
+    expect(count('covers')).toBeGreaterThanOrEqual(Math.min(21, 5 * numbers.length));
     expect(count('covers')).toBeGreaterThanOrEqual(9 * count('misses'));
   });
 
