@@ -1,4 +1,8 @@
-/** What the README and the pages under docs/ say is what happens: every command and every snippet is run. */
+/**
+ * What the README and the pages under docs/ say is what happens: every command and every snippet is run.
+ *
+ * @overBudget It runs every command of the manual, and each one with a plug-in needs a new process.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -76,7 +80,7 @@ const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] 
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
   if (words[0] === 'run') words.push('--no-auto-rare-events');
   if (words[0] === 'hunt') words.push(...WITHOUT_SHRINKING);
-  if (command === 'compare nines.yaml') words.push('--budget', '1', '--precision', '1');
+  if (command === 'compare nines.yaml') words.push('--budget', '2');
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
     words.push(...['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]'].flatMap((value) => ['--set', value]));

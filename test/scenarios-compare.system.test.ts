@@ -1,6 +1,8 @@
 /**
  * The comparisons in scenarios/compare: each can be read, says what to look at, and shows what it says, in runs that are
  * shorter than its own where those would take long.
+ *
+ * @overBudget It checks the claims of every shipped comparison.
  */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -7,6 +7,8 @@ export type Measure = (typeof MEASURES)[number];
 export type Work = Readonly<Record<Measure, number>>;
 /** The keys are the paths of test files within `test/`. */
 export type WorkByFile = Readonly<Record<string, Work>>;
+/** null: the file has not been measured yet, and no limit applies to it. */
+export type RecordedWork = Readonly<Record<string, Work | null>>;
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -16,8 +18,8 @@ declare module 'vitest' {
 
 export const NO_WORK: Work = { events: 0, processes: 0 };
 
-/** Either amount takes about half a minute of CPU time. */
-export const FILE_BUDGET: Work = { events: 30_000_000, processes: 30 };
+/** Either amount takes about a minute of CPU time. */
+export const FILE_BUDGET: Work = { events: 10_000_000, processes: 25 };
 /** The sum of a suite may exceed its record by this share. */
 const GROWTH_MAX = 0.1;
 const NAMED_FILES_MAX = 10;
@@ -52,7 +54,7 @@ export function checkFiles(measured: WorkByFile, readSource: (file: string) => s
 }
 
 /** Returns a message for each measure whose sum has grown too far. Records of files that did not run are ignored. */
-export function checkSums(measured: WorkByFile, recorded: WorkByFile): string[] {
+export function checkSums(measured: WorkByFile, recorded: RecordedWork): string[] {
   const files = Object.keys(measured);
   const recordOf = (file: string): Work => recorded[file] ?? NO_WORK;
   const now = sumWork(Object.values(measured));

@@ -10,7 +10,7 @@ import { clearWork, readWork } from './work-log.ts';
 beforeEach(clearWork);
 
 it('counts the events of a run in the test process', () => {
-  const { events } = runScenario(compiled(SMALL), 1);
+  const { events } = runScenario(compiled(SMALL.replace('name: small\n', '')), 1);
   // A result lacks the few events that let the last requests end.
   expect(readWork().events / events).toBeCloseTo(1, 1);
 });

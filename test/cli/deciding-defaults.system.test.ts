@@ -1,4 +1,8 @@
-/** The defaults that decide an answer, through the command line. Expected values follow from queueing theory or from the file. */
+/**
+ * The defaults that decide an answer, through the command line. Expected values follow from queueing theory or from the file.
+ *
+ * @overBudget The experiments on defaults are what it tests.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -51,7 +51,7 @@ it('is also the method of a search for remedies, but not of named variants', () 
   const cwd = folderWith({ 'hour.yaml': HOUR });
   const compare = (...words: string[]): string =>
     fivenines(['compare', 'hour.yaml', '--no-report', ...words], { cwd }).stdout;
-  const remedies = compare('--budget', '1').replace(/\s+/g, ' ');
+  const remedies = compare('--budget', '2').replace(/\s+/g, ' ');
   expect(remedies).toContain('Steady time was extrapolated; --no-fast-forward turns that off.');
   const named: Comparison = JSON.parse(compare('--vary', 'services.web.serviceTime=1ms,2ms', '--runs', '1', '--json'));
   const extrapolated = named.metrics.findIndex(({ name }) => name === 'extrapolatedSeconds');

@@ -1,4 +1,8 @@
-/** Every command and method on a real terminal: to its end, interrupted with Ctrl-C, and resumed. Only there are progress lines drawn. */
+/**
+ * Every command and method on a real terminal: to its end, interrupted with Ctrl-C, and resumed. Only there are progress lines drawn.
+ *
+ * @overBudget Every command needs its own terminal: to its end, interrupted, and resumed.
+ */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';

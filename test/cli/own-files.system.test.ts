@@ -1,4 +1,8 @@
-/** A command changes only the files that fivenines wrote. */
+/**
+ * A command changes only the files that fivenines wrote.
+ *
+ * @overBudget Commands that load code need a new process for each refusal.
+ */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';

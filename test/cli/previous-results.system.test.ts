@@ -1,4 +1,8 @@
-/** A command without a result of its own leaves no earlier one that looks current, and loses none. */
+/**
+ * A command without a result of its own leaves no earlier one that looks current, and loses none.
+ *
+ * @overBudget It kills commands, and each call with a plug-in needs a new process.
+ */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

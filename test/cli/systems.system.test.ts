@@ -1,4 +1,8 @@
-/** The system of a plug-in on the command line. */
+/**
+ * The system of a plug-in on the command line.
+ *
+ * @overBudget Each call loads a plug-in, and so needs a new process.
+ */
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

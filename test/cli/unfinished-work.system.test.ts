@@ -1,4 +1,8 @@
-/** A command that was interrupted, or whose plug-in has failed, does not look like one that has passed. */
+/**
+ * A command that was interrupted, or whose plug-in has failed, does not look like one that has passed.
+ *
+ * @overBudget Each call loads a plug-in or is interrupted, and so needs a new process.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,8 @@
-/** What the user gave is used, or named: every command and method against every kind of input that can be without effect. */
+/**
+ * What the user gave is used, or named: every command and method against every kind of input that can be without effect.
+ *
+ * @overBudget Each call loads plug-ins, and so needs a new process.
+ */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -100,7 +104,7 @@ const UNUSED: readonly (readonly [method: string, command: string, named: readon
   ['rare events', 'compare rare.yaml --set rareEvents.cycles=5 --vary clients.probes.timeout=1s,2s', ['idle']],
   ['by incidents', `compare year.yaml --precision 1 ${VARY} ${PLUGINS}`, BOTH],
   ['remedies', `compare short.yaml --budget 2 ${PLUGINS}`, BOTH],
-  ['remedies by incidents', `compare year.yaml --precision 1 --budget 1 ${PLUGINS}`, BOTH],
+  ['remedies by incidents', `compare year.yaml --precision 1 --budget 2 ${PLUGINS}`, BOTH],
   ['map', `compare map.yaml ${PLUGINS}`, BOTH],
   ['protocol', 'hunt store.yaml --runs 1 --plugin spare.mjs --plugin always.mjs --plugin fault.ts', ['spare.mjs']],
   ['cache', 'hunt cache.yaml --runs 1 --plugin oldest.mjs --plugin counter.mjs', ['counter.mjs']],

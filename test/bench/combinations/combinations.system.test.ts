@@ -1,4 +1,8 @@
-/** The short version of `npm run validate:combinations`. */
+/**
+ * The short version of `npm run validate:combinations`.
+ *
+ * @overBudget Several conditions run their scenario dozens of times.
+ */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,8 @@
 /**
  * The checks of `bench/validation/checks`, with fewer trials where they are many: tolerances grow by the root of how many
  * fewer. `npm run validate -- references` runs them in full.
+ *
+ * @overBudget Each of about a hundred checks needs the trials that its tolerance assumes.
  */
 import { describe, expect, it } from 'vitest';
 import { allChecks } from '../../../bench/validation/checks/all-checks.ts';

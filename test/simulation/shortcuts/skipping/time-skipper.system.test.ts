@@ -1,4 +1,8 @@
-/** Skipped or simulated second by second: a run must tell the same story. */
+/**
+ * Skipped or simulated second by second: a run must tell the same story.
+ *
+ * @overBudget Its references are hours of simulation without skipping.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { confidenceInterval } from '../../../../src/core/statistics/confidence-interval.ts';
