@@ -18,20 +18,26 @@ describe('the budget of a file', () => {
 });
 
 describe('the sum of a suite', () => {
-  const recorded = { a: { events: 600, processes: 5 }, b: { events: 400, processes: 5 } };
+  const recorded = { a: { events: 600e6, processes: 50 }, b: { events: 400e6, processes: 50 } };
 
   it('may grow by a tenth, even if one file grows by more', () => {
-    expect(checkSums({ ...recorded, b: { events: 500, processes: 6 } }, recorded)).toEqual([]);
+    expect(checkSums({ ...recorded, b: { events: 500e6, processes: 60 } }, recorded)).toEqual([]);
   });
 
   it('names the files that grew, new ones too, with the largest growth first', () => {
-    const measured = { ...recorded, b: { events: 431, processes: 5 }, c: { events: 70, processes: 0 } };
+    const measured = { ...recorded, b: { events: 431e6, processes: 50 }, c: { events: 70e6, processes: 0 } };
     expect(checkSums(measured, recorded).map((message) => message.split('\n').slice(0, -1))).toEqual([
-      [expect.stringContaining('take 1,101 events'), '  test/c: 70 more', '  test/b: 31 more'],
+      [expect.stringContaining('take 1,101,000,000 events'), '  test/c: 70,000,000 more', '  test/b: 31,000,000 more'],
     ]);
   });
 
+  it('may grow freely while it is within the budget of one file', () => {
+    expect(checkSums({ a: FILE_BUDGET }, { a: { events: 1, processes: 1 } })).toEqual([]);
+  });
+
   it('gains no room from the record of a file that did not run', () => {
-    expect(checkSums({ a: { events: 600, processes: 6 } }, recorded)).toEqual([expect.stringContaining('6 processes')]);
+    expect(checkSums({ a: { events: 600e6, processes: 60 } }, recorded)).toEqual([
+      expect.stringContaining('60 processes'),
+    ]);
   });
 });

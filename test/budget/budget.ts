@@ -59,7 +59,9 @@ export function checkSums(measured: WorkByFile, recorded: RecordedWork): string[
   const recordOf = (file: string): Work => recorded[file] ?? NO_WORK;
   const now = sumWork(Object.values(measured));
   const before = sumWork(files.map(recordOf));
-  return MEASURES.filter((measure) => now[measure] > (1 + GROWTH_MAX) * before[measure]).map((measure) => {
+  // A tenth of a very small sum is less than one process.
+  const limit = (measure: Measure): number => (1 + GROWTH_MAX) * Math.max(before[measure], FILE_BUDGET[measure]);
+  return MEASURES.filter((measure) => now[measure] > limit(measure)).map((measure) => {
     const growth = (file: string): number => measured[file][measure] - recordOf(file)[measure];
     const grown = files.filter((file) => growth(file) > 0).sort((a, b) => growth(b) - growth(a));
     return [

@@ -1,4 +1,8 @@
-/** `run` extrapolates a busy scenario of moderate size by itself. */
+/**
+ * `run` extrapolates a busy scenario of moderate size by itself.
+ *
+ * @overBudget Only a run of hundreds of thousands of requests is extrapolated unasked.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

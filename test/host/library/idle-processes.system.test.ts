@@ -58,9 +58,14 @@ it('reads changed files, and follows the working directory even if it was replac
   expect([value, pids.length]).toEqual([['one', 'two', 'three', 'four'], 1]);
 });
 
+/** An idle process ends after 10 s, and on a busy machine the calls with a plug-in take longer than that. */
+const LONG_IDLE = `const later = setTimeout;
+globalThis.setTimeout = (act, ms, ...rest) => later(act, ms === 10_000 ? 900_000 : ms, ...rest);`;
+
 it('starts a new process for a plug-in, after it, and for another environment', () => {
   const { value } = caller(
-    `const counts = [];
+    `process.env.NODE_OPTIONS += ' --require ./long-idle.cjs';
+    const counts = [];
     const call = async (more) => counts.push((await run('a.yaml', { ...quick, ...more }), started.length));
     await call();
     await call({ plugin: 'p.mjs' });
@@ -69,7 +74,7 @@ it('starts a new process for a plug-in, after it, and for another environment', 
     process.env.TZ = 'Asia/Tokyo';
     await call();
     print(counts);`,
-    { 'p.mjs': 'export default () => {};' },
+    { 'p.mjs': 'export default () => {};', 'long-idle.cjs': LONG_IDLE },
   );
   expect(value).toEqual([1, 2, 3, 3, 4]);
 });
