@@ -18,12 +18,10 @@ export class BudgetReporter implements Reporter {
     );
     if (process.env.RECORD_WORK === '1') updateRecord(measured);
 
-    const recorded = readRecord();
-    const limited = Object.fromEntries(Object.entries(measured).filter(([file]) => recorded[file] !== null));
-    const problems = checkFiles(limited, (file) => readFileSync(join(TESTS, file), 'utf8'));
+    const problems = checkFiles(measured, (file) => readFileSync(join(TESTS, file), 'utf8'));
     // A single file may well grow by more than a tenth.
     const isWholeSuite = modules.length === (await this.vitest.globTestSpecifications()).length;
-    if (isWholeSuite) problems.push(...checkSums(limited, recorded));
+    if (isWholeSuite) problems.push(...checkSums(measured, readRecord()));
 
     const { logger } = this.vitest;
     logger.log(`       Work  ${describeWork(sumWork(Object.values(measured)))}`);

@@ -7,8 +7,6 @@ export type Measure = (typeof MEASURES)[number];
 export type Work = Readonly<Record<Measure, number>>;
 /** The keys are the paths of test files within `test/`. */
 export type WorkByFile = Readonly<Record<string, Work>>;
-/** null: the file has not been measured yet, and no limit applies to it. */
-export type RecordedWork = Readonly<Record<string, Work | null>>;
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -54,7 +52,7 @@ export function checkFiles(measured: WorkByFile, readSource: (file: string) => s
 }
 
 /** Returns a message for each measure whose sum has grown too far. Records of files that did not run are ignored. */
-export function checkSums(measured: WorkByFile, recorded: RecordedWork): string[] {
+export function checkSums(measured: WorkByFile, recorded: WorkByFile): string[] {
   const files = Object.keys(measured);
   const recordOf = (file: string): Work => recorded[file] ?? NO_WORK;
   const now = sumWork(Object.values(measured));
