@@ -1,5 +1,5 @@
 /** Raft under another name, with some of its environment's functions replaced. */
-import { raft } from '../../../dist/algorithms/index.js';
+import { raft } from 'fivenines/algorithms';
 
 /** `change(environment)` gives the functions that differ; called once for each life of a replica. */
 export const wrappedRaft = (name, change) => ({

@@ -35,27 +35,17 @@ describe('eject', () => {
 
   it('changes nothing that happens', () => {
     ejected('raft', 'mine');
-    const events = (consensus: string): readonly string[] => {
-      const set = ['--set', `services.store.consensus=${consensus}`, '--set', 'duration=10s'];
-      const { stdout } = fivenines(
-        [
-          'run',
-          'mine/scenario.yaml',
-          '--plugin',
-          'mine/index.ts',
-          ...set,
-          '--runs',
-          '2',
-          '--json',
-          '--no-report',
-          '--cause-budget',
-          '0',
-        ],
-        { cwd },
-      );
+    const scenario = readFileSync(join(cwd, 'mine/scenario.yaml'), 'utf8');
+    expect(scenario).toContain('consensus: mine}');
+    writeFileSync(
+      join(cwd, 'built-in.yaml'),
+      scenario.replace('consensus: mine', 'consensus: raft').split('compare:')[0],
+    );
+    const events = (command: string): readonly string[] => {
+      const { stdout } = fivenines(`${command} --set duration=10s --runs 2 --json --no-report`.split(' '), { cwd });
       return (JSON.parse(stdout) as Result).runs.map(({ fingerprint }) => fingerprint);
     };
-    expect(events('mine')).toEqual(events('raft'));
+    expect(events('run mine/scenario.yaml --plugin mine/index.ts')).toEqual(events('run built-in.yaml'));
   });
 
   it('leaves no trace of the simulator but types', () => {

@@ -98,6 +98,8 @@ it('survives a plug-in that exits, and passes on what it printed', async () => {
 
 it('prints no warning when a large sweep shares one signal', () => {
   const script = `import { run } from '${ENTRY}';
+    // The first calls start their processes, which need not load the program.
+    process.env.NODE_OPTIONS = '--import=data:text/javascript,process.exit()';
     const stop = new AbortController();
     const calls = Array.from({ length: 1000 }, () => run('a.yaml', { signal: stop.signal }));
     stop.abort();

@@ -12,13 +12,15 @@ import { fivenines, folderWith, PROJECT, SMALL } from '../../cli/fivenines.ts';
 import { breadth } from '../../full.ts';
 import { CRASH, withoutWallTimes, YEAR } from './scenarios.ts';
 
+/** One call follows the other, so that they share a process. `functions.system.test.ts` has concurrent calls. */
 const CALLS = `import { compare, run } from 'fivenines';
-export const answers = (count) => Promise.all([
+const calls = [
   () => run('a.yaml', { jobs: 1, causeBudget: 0, set: { 'services.web.instances': 4 } }),
   () => run('year.yaml', { jobs: 1, causeBudget: 0, out: 'estimate', page: false }),
   () => compare('a.yaml', { jobs: 1, vary: { 'services.web.balancer': ['random', 'power-of-two'] } }),
   () => compare('a.yaml', { jobs: 1 }),
-].slice(0, count).map((call) => call()));`;
+];
+export const answers = (count) => Array.fromAsync(calls.slice(0, count), (call) => call());`;
 const COMMANDS = [
   'run a.yaml --cause-budget 0 --set services.web.instances=4',
   'run year.yaml --cause-budget 0',
@@ -34,7 +36,7 @@ const cwd = folderWith({
   'package.json': '{"type": "module"}',
   'a.yaml': CRASH,
   'year.yaml': YEAR,
-  'store.yaml': SMALL.replace('consensus: raft', 'consensus: random-timers').replace('runs: 3', 'runs: 1'),
+  'store.yaml': SMALL.replace('duration: 20s', 'duration: 6s').replace('consensus: raft', 'consensus: random-timers'),
   'vitest.test.js': `${IMPORT} import { it } from 'vitest'; it('works', usePackage, 900_000);`,
   'jest.test.js': `${IMPORT} it('works', usePackage, 900_000);`,
   'jest.config.json': '{"transform": {}, "watchman": false}',
@@ -139,7 +141,7 @@ describe('under test runners', () => {
 
   it('locates the difference of two runs under node --watch', async () => {
     const plugin = join(PROJECT, 'test/determinism/plugins/random-timers.mjs');
-    const command = 'run store.yaml --verify-determinism --no-report --jobs 1 --plugin'.split(' ');
+    const command = 'run store.yaml --verify-determinism --no-report --runs 1 --jobs 1 --plugin'.split(' ');
     expect(await watch(MAIN, ...command, plugin)).toMatch(/first difference event \d/);
   });
 });

@@ -1,9 +1,9 @@
 export const CRASH = `name: A crash
-duration: 30s
+duration: 6s
 runs: 3
 services: {web: {kind: pool, instances: 3, serviceTime: 5ms}}
 clients: {users: {target: web, arrivals: {poisson: 20/s}, timeout: 1s, retry: none}}
-faults: [{crash: web-1, at: 5s, for: 20s}]
+faults: [{crash: web-1, at: 1s, for: 4s}]
 `;
 
 export const YEAR = `name: One server
