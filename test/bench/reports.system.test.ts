@@ -24,7 +24,7 @@ it.each(breadth({ ci: [4, 5, 6], full: numbers(40) }))('the report of scenario %
   expect(agreesWithItself(subject, number), subject.source.text).toEqual([]);
 });
 
-// These generated scenarios are stored, since a number stands for another one as soon as the generator draws a new key.
+// The first two are generated scenarios. They are stored, since a number stands for another one as soon as the generator draws a new key.
 it.each([
   { name: 'outage-in-no-incident-1.yaml', number: 24, causeBudget: 1 },
   { name: 'outage-in-no-incident-2.yaml', number: 54, causeBudget: 0 },
