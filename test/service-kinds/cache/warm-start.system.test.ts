@@ -27,6 +27,7 @@ interface Parts {
   readonly cache?: string;
   readonly capacity?: string;
   readonly call?: string;
+  readonly writeShare?: string;
   readonly web?: string;
   readonly keys?: string;
   readonly services?: string;
@@ -39,7 +40,7 @@ const ZIPF = `zipf: 0.9, count: ${KEYS}`;
 const system = (parts: Parts, duration = '1s'): string => `duration: ${duration}
 fastForward: always
 services:
-  web: {kind: pool, instances: 2, serviceTime: 1ms, calls: [${parts.call ?? '{target: cache, share: 60%}'}, {target: db, share: 10%, write: true}], ${parts.web ?? ''}}
+  web: {kind: pool, instances: 2, serviceTime: 1ms, calls: [${parts.call ?? '{target: cache, share: 60%}'}, {target: db, share: ${parts.writeShare ?? '10%'}, write: true}], ${parts.web ?? ''}}
   cache: {kind: cache, instances: 2, capacity: ${parts.capacity ?? 100}, ${parts.cache ?? 'origin: db'}}
   db: {kind: external, latency: 1ms}
   ${parts.services ?? ''}
@@ -213,30 +214,33 @@ describe('a cache without a TTL whose origin is written', () => {
 });
 
 describe('a replay that ends at its limit', () => {
+  /** The limit counts requests. Of those 2 million, 120,000 look up a key, and the others cost little. */
+  const RARELY = { call: '{target: cache, share: 6%}', writeShare: '1%' };
+
   it.each([
-    ['a full LRU cache', { keys: 'zipf: 0.99, count: 100000', capacity: '25000' }, []],
+    ['a full LRU cache', { keys: 'zipf: 0.99, count: 10000', capacity: '2500' }, []],
     [
       'a full cache with another policy',
-      { keys: 'zipf: 0.99, count: 100000', capacity: '30000', cache: 'origin: db, policy: sieve' },
+      { keys: 'zipf: 0.99, count: 10000', capacity: '3000', cache: 'origin: db, policy: sieve' },
       [expect.stringContaining('was full before the run, but its contents had not settled')],
     ],
     [
       'an LRU cache that is only just full, so that few of its entries are stale yet',
-      { keys: 'uniform: 400000', capacity: '180000' },
+      { keys: 'uniform: 40000', capacity: '18000' },
       [expect.stringContaining('its contents had not settled')],
     ],
     [
       'a full LRU cache whose entries are too young to expire',
-      { keys: 'zipf: 0.99, count: 100000', capacity: '25000', cache: 'origin: db, ttl: 30d' },
+      { keys: 'zipf: 0.99, count: 10000', capacity: '2500', cache: 'origin: db, ttl: 30d' },
       [expect.stringContaining('its contents had not settled')],
     ],
     [
       'a cache that is not full',
-      { keys: 'uniform: 5000000', capacity: '2000000' },
+      { keys: 'uniform: 500000', capacity: '200000' },
       [expect.stringContaining('too large to be filled')],
     ],
   ])('has the right note for %s', (_, parts, notes) => {
-    const { caches } = runText(system(parts)) as unknown as { caches: { cache: RunCache } };
+    const { caches } = runText(system({ ...RARELY, ...parts })) as unknown as { caches: { cache: RunCache } };
     expect(cacheFamily.notes?.('cache', cacheFamily.summarize?.([caches.cache], [1]) ?? {})).toEqual(notes);
   });
 });

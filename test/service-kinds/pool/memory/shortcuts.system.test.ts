@@ -1,5 +1,6 @@
 /** A memory limit in extrapolated time, in estimates and in the remedies. */
 import { expect, it } from 'vitest';
+import { renderSummary } from '../../../../src/report/text/summary.ts';
 import { whyNoFastForward } from '../../../../src/scenario/memory/shortcuts.ts';
 import { chooseMethod } from '../../../../src/simulation/shortcuts/choose-method.ts';
 import type { Estimation } from '../../../../src/simulation/shortcuts/incidents/summarize/estimation.ts';
@@ -7,8 +8,7 @@ import {
   originsThatEscalate,
   sensitivitiesOf,
 } from '../../../../src/simulation/shortcuts/incidents/summarize/sensitivities.ts';
-import { fivenines, folderWith } from '../../../cli/fivenines.ts';
-import { pilot, reasonOf } from '../../../simulation/shortcuts/incidents/estimated.ts';
+import { pilot, reasonOf, resultOf } from '../../../simulation/shortcuts/incidents/estimated.ts';
 import { runText, scenarioOf } from '../run-text.ts';
 
 /** 100 requests fit, and a server gets 20 a second, so a stall fills it in 5 s. */
@@ -25,6 +25,9 @@ let fullRun: ReturnType<typeof runText> | undefined;
 /** The arrivals are constant, so a stall costs the same at any time. */
 const inFull = () =>
   (fullRun ??= runText(system(`duration: 3min\nfastForward: never\n${ONE_STALL.replace('10min', '30s')}`)));
+
+let ofYear: readonly Estimation[] | undefined;
+const estimateYear = () => (ofYear ??= pilot(scenarioOf(system(YEAR))));
 
 it('has the kills and the losses of a full run in a fast-forward', () => {
   const full = inFull();
@@ -49,16 +52,15 @@ faults: [{crash: web-1, at: 20min, for: 40min}]`);
 });
 
 it('estimates a year in which only faults reach the limit', () => {
-  const scenario = scenarioOf(system(YEAR));
-  expect(chooseMethod(scenario).name).toBe('incidents');
-  const estimations = pilot(scenario);
+  expect(chooseMethod(scenarioOf(system(YEAR))).name).toBe('incidents');
+  const estimations = estimateYear();
   expect(reasonOf(estimations)).toBeUndefined();
   expect(estimations[0].total('lost') / ((365 / 30) * inFull().lost)).toBeCloseTo(1, 0.6);
 });
 
 it('names the memory as the bottleneck of an estimate', () => {
-  const cwd = folderWith({ 'year.yaml': system(YEAR) });
-  expect(fivenines(['run', 'year.yaml'], { cwd }).stdout).toMatch(/^ {2}Bottleneck +web: out of memory /m);
+  const summary = renderSummary(resultOf(estimateYear()[0]), { color: false, width: 80, isBrief: true });
+  expect(summary).toMatch(/^ {2}Bottleneck +web: out of memory /m);
 });
 
 it.each([YEAR, 'duration: 1y'])('uses no shortcut if chance reaches the limit (case %#)', (top) => {

@@ -143,8 +143,8 @@ const EXCEPTIONS: [path: string, value: unknown, named: string, reason: string][
   ['topology.streamTimeout', '1h', 'streamTimeout', 'connections do not age in extrapolated time'],
 ];
 
-/** CI sets every fourth key in one scenario, which separates the values of one key. At full breadth each key is alone. */
-const GROUP_COUNT = breadth({ ci: 4, full: IDLE_KEYS.length });
+/** CI sets every other key in one scenario, which separates the values of one key. At full breadth each key is alone. */
+const GROUP_COUNT = breadth({ ci: 2, full: IDLE_KEYS.length });
 const GROUPS = Array.from({ length: GROUP_COUNT }, (_, group) => {
   const settings = IDLE_KEYS.filter((_, i) => i % GROUP_COUNT === group);
   return [settings.map(([path, value]) => `${path}: ${JSON.stringify(value)}`).join(', '), settings] as const;

@@ -78,7 +78,18 @@ describe('a sample of a system with a queue', () => {
 });
 
 it('an estimate gives no interval for what a single sample of steady time decides', () => {
-  const [estimation] = pilot(queued({}));
+  const server = { kind: 'pool', instances: 1, serviceTime: '1ms' };
+  const [estimation] = pilot(
+    system({
+      services: {
+        web: { ...server, calls: [{ target: 'orders' }] },
+        orders: { kind: 'queue', instances: 1 },
+        worker: { ...server, concurrency: 64, waitTime: `${WORK_SECONDS}s`, consumes: 'orders' },
+      },
+      clients: { users: { target: 'web', arrivals: { poisson: `${RATE}/s` }, timeout: '1s', retry: 'none' } },
+      faults: [{ crash: 'web-1', every: { exponential: '30d' }, for: '10s' }],
+    }),
+  );
   expect(estimation.steady.map(({ samples }) => samples.length)).toEqual([1]);
   const withoutInterval = { mean: expect.any(Number), ci95: null };
   expect(resultOf(estimation).summary.queues?.orders).toMatchObject({

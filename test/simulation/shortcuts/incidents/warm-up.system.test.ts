@@ -81,9 +81,10 @@ describe('a sample of a busy system', () => {
         faults: [{ ...CRASH, crash: 'each node of cache' }],
       }),
     );
+    const requests = requestsOf(waiting(task));
     // The crash and the repair take two TTLs each.
-    expect(requestsOf(waiting(task))).toBeGreaterThan(2 * 120 * 50);
-    expect(requestsOf(waiting(task))).toBeLessThan(3 * 120 * 50);
+    expect(requests).toBeGreaterThan(2 * 120 * 50);
+    expect(requests).toBeLessThan(3 * 120 * 50);
   });
 });
 

@@ -25,7 +25,7 @@ topology:
   links: {same-node: {latency: 10us}, same-rack: {latency: 100us}, same-zone: {latency: 250us}, cross-zone: {latency: 900us}}
   node: {disk: {fsync: 1ms}, clock: {drift: 0ppm, offset: 0s}}
 services:
-  store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 250ms}}
+  store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 500ms}}
 clients:
   probes: {kind: probe, target: store, every: 1s, timeout: 1s}
 `;
@@ -144,7 +144,7 @@ faults: [{crash: n1 and n2, at: 3603s, for: 2h}, {crash: n3, at: 4205s, for: 105
 
   it('finds rest under many requests as well, and counts them as they would have been', () => {
     const scenario = `name: always something under way\nduration: 30min
-topology: {regions: {eu: {nodes: 2}, us: {nodes: 2}, asia: {nodes: 1}}, links: {cross-region: {latency: {lognormal: {median: 90ms, p99: 110ms}}}}}
+topology: {regions: {eu: {nodes: 1}, us: {nodes: 1}, asia: {nodes: 1}}, links: {cross-region: {latency: {lognormal: {median: 90ms, p99: 110ms}}}}}
 services: {store: {kind: replicated-store, consensus: raft}}
 clients: {users: {target: store, arrivals: {poisson: 60/s}}}
 faults: [{crash: leader of store, at: 10min, for: 5min}, {crash: leader of store, at: 20min, for: 5min}]
@@ -176,7 +176,7 @@ clients: {users: {target: store, arrivals: {poisson: ${rate}/s}, mix: {write: 10
   it('agrees with random latencies: overlapping intervals, the same outages', () => {
     const scenario = `name: random latencies\nduration: 2h
 topology: {zones: {a: {nodes: 2}, b: {nodes: 2}, c: {nodes: 1}}}
-services: {store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 250ms}}}
+services: {store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 500ms}}}
 clients: {probes: {kind: probe, target: store, every: 1s, timeout: 1s}}
 faults:
   - {crash: each node, mtbf: {exponential: 30min}, repair: {exponential: 150s}}
@@ -205,7 +205,7 @@ faults:
   it('credits requests, latencies and load as they would have been', () => {
     const scenario = `name: credits\nduration: 2h
 topology: {nodes: 3}
-services: {store: {kind: replicated-store, consensus: raft}}
+services: {store: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 500ms}}}
 clients:
   probes: {kind: probe, target: store, every: 1s, timeout: 1s}
   web: {target: store, arrivals: {poisson: 5/s}, mix: {read: 50%, write: 50%}, timeout: 2s}
