@@ -3,13 +3,16 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../../../src/core/time.ts';
-import { compare, run as runFile } from '../../../src/index.ts';
+import { run as runFile } from '../../../src/index.ts';
 import { whyNoFastForward, whyPastMatters, whyTimeMatters } from '../../../src/scenario/memory/shortcuts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { summarizeRuns } from '../../../src/simulation/assemble-result.ts';
+import { IncidentSearch } from '../../../src/simulation/compare/remedies/search-by-incidents.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
-import { folderWith, PROJECT } from '../../cli/fivenines.ts';
+import { followPlan, USUAL_GOAL } from '../../../src/simulation/shortcuts/incidents/plan-estimates.ts';
+import { PROJECT } from '../../cli/fivenines.ts';
+import { assembled, subjectOf } from '../../simulation/compare/remedies/search.ts';
 import { estimate, pilot, resultOf } from '../../simulation/shortcuts/incidents/estimated.ts';
 import { loadProgram, parse, SYSTEMS, simulate, USERS, valid, warningsOf } from './systems.ts';
 
@@ -213,11 +216,13 @@ describe('a year', () => {
     expect(whyTimeMatters(valid(text, YEAR).scenario)).toContain('fail by chance');
   });
 
-  it('loses nothing with the remedy that removes the call', async () => {
+  it('loses nothing with the remedy that removes the call', () => {
     const text = system(`instances: 3, ${checks()}`, 'kind: external, availability: 99.9%, meanOutage: 20min');
-    const cwd = folderWith({ 'a.yaml': `name: a\nduration: 1y\n${text}` });
-    const { remedies } = await compare(join(cwd, 'a.yaml'), { jobs: 1 });
-    expect(remedies?.trials.find(({ name }) => name.includes('do not call'))).toMatchObject({
+    const subject = subjectOf(`name: a\nduration: 1y\n${atRate(text, LOW_RATE)}`);
+    const search = new IncidentSearch(subject, 2, undefined);
+    followPlan(search.plan(USUAL_GOAL));
+    const { remedies } = assembled(search.outcome(), subject);
+    expect(remedies.trials.find(({ name }) => name.includes('do not call'))).toMatchObject({
       verdict: 'remedy',
       after: 1,
     });

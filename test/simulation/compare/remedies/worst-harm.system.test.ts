@@ -11,6 +11,9 @@ import { assembled, searched, subjectOf, system } from './search.ts';
 /** `system` with a short warm-up. */
 const warmed = (services: string, client: string, rest = ''): string => system(services, client, `warmup: 5s\n${rest}`);
 
+/** The search gets half a million events, which are about 35 runs. */
+const BUDGET = 1.5;
+
 const USERS = 'arrivals: {poisson: 20/s}, timeout: 1s, retry: none';
 
 const CURES: readonly (readonly [remedy: string, metric: string, scenario: string])[] = [
@@ -106,7 +109,7 @@ faults: [{pause: leader of cron, at: 2s, for: 30s}]`,
 
 describe('the search for remedies', () => {
   it.each(CURES)('finds %s, for %s', (name, metric, text) => {
-    const { remedies } = searched(text, 2);
+    const { remedies } = searched(text, BUDGET);
     const found = remedies.trials.map((trial) => `${groupOf(trial)}: ${trial.name}`);
     expect([remedies.metric, found]).toEqual([metric, expect.arrayContaining([`remedy: ${name}`])]);
   });
@@ -117,6 +120,7 @@ describe('the search for remedies', () => {
         'web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: pay}]}, pay: {kind: external, outages: [{at: 5s, for: 1min}]}',
         `target: web, ${USERS}`,
       ),
+      BUDGET,
     );
     expect(comparison.remedies.trials[0]).toMatchObject({ verdict: 'remedy', caveat: 'redefines success' });
     expect(answerSentence(comparison)).toMatch(/^No remedy was found: /);
@@ -128,6 +132,7 @@ describe('the search for remedies', () => {
         `target: web, ${USERS}`,
         'faults: [{crash: web-1, mtbf: 8s, repair: 6s}]',
       ),
+      BUDGET,
     ).remedies;
     expect(trials.map(groupOf).join()).toMatch(/^(remedy,|unconfirmed,)+assumes faster people/);
   });
@@ -140,6 +145,7 @@ describe('the search for remedies', () => {
           'target: web, arrivals: {poisson: 5/s}, timeout: 1s, retry: none',
           'maintenance: {reboot: {nodes: nodes of web, at: 1s, takes: 20s, unavailable: 2}}',
         ).replace('30s', duration),
+        BUDGET,
       ).remedies.trials.find(({ name }) => name.startsWith('maintenance reboot'));
     expect(verdictWith('30s')).toMatchObject({ verdict: 'harm', disables: expect.stringContaining('reboot') });
     expect(verdictWith('90s')).toMatchObject({ verdict: 'remedy' });
