@@ -15,6 +15,8 @@ import {
 } from '../../../bench/combinations/generate/experiments.ts';
 import { runEqualsCompare } from '../../../bench/combinations/properties/same-values.ts';
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
+import { estimateCost } from '../../../src/scenario/cost-estimate.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { breadth } from '../../full.ts';
 import { compiled } from '../../scenario/describe-system.ts';
@@ -42,9 +44,15 @@ const SCENARIOS: Record<ConditionsName, number> = {
   'beyond tolerance': breadth({ ci: 10, full: 150 }),
 };
 
-/** The check of settings runs its scenario dozens of times, which takes minutes for a large system. */
-const isAffordable = ({ conditions, system }: Experiment): boolean =>
-  conditions !== 'settings' || system.services.length <= breadth({ ci: 2, full: Infinity });
+/** The checks of these conditions run their scenario up to dozens of times, so CI draws a small system for them. */
+const REPEATING: readonly ConditionsName[] = ['settings', 'several seeds', 'rewritten'];
+const PREDICTED_EVENTS_MAX = breadth({ ci: 40_000, full: Infinity });
+
+function isAffordable(experiment: Experiment): boolean {
+  if (!REPEATING.includes(experiment.conditions)) return true;
+  const parsed = parseScenario(writeScenario(experiment));
+  return !parsed.ok || estimateCost({ ...parsed.scenario, runs: 1 }).events <= PREDICTED_EVENTS_MAX;
+}
 
 describe('generated whole scenarios', () => {
   // It comes first, because it can only see the first change to an object that several draws share.

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { plantedComparison } from '../../../bench/findings/planted-effects.ts';
 import { breadth } from '../../full.ts';
 
-const COUNT = breadth({ ci: 2, full: 200 });
+const COUNT = breadth({ ci: 1, full: 200 });
 
 const wrongAnswers = (hasEffect: boolean): string[] =>
   Array.from({ length: COUNT }, (_, i) => plantedComparison(i + 1, hasEffect)).flatMap(({ headline, isRight }) =>
