@@ -16,8 +16,12 @@ type Schema = { anyOf?: Schema[]; properties?: object };
 
 const BUILT_IN_KINDS = [...serviceKinds.keys()];
 
+/** Listing them edits a file for each of thousands of checks. */
+let allSettingChecks: OracleCheck[];
+
 beforeAll(async () => {
   await loadSubjectPlugins();
+  allSettingChecks = settingChecks();
 });
 
 const wrongOnes = (checks: readonly OracleCheck[]) =>
@@ -26,7 +30,7 @@ const wrongOnes = (checks: readonly OracleCheck[]) =>
 describe('for every kind', () => {
   it('a call policy means the same', () => expect(wrongOnes(sampled(callPolicyChecks(), 5))).toEqual([]));
 
-  it('faults and keys act or get a warning', () => expect(wrongOnes(sampled(settingChecks(), 31))).toEqual([]));
+  it('faults and keys act or get a warning', () => expect(wrongOnes(sampled(allSettingChecks, 31))).toEqual([]));
 
   it('the report follows from the trace', () => expect(wrongOnes(sampled(reportChecks(), 7))).toEqual([]));
 });
@@ -43,7 +47,7 @@ it.each([
   'topology.streamTimeout: membership',
   'policy.retry.lateAnswers: client of pool',
 ])('%s gets a warning', (wanted) => {
-  const check = settingChecks().find(({ name }) => name === wanted)!;
+  const check = allSettingChecks.find(({ name }) => name === wanted)!;
   expect(check.run().outcome).toBe('warned');
 });
 
@@ -93,7 +97,7 @@ describe('the oracles', () => {
   });
 
   it.each(EXCEPTIONS)('need the exception $checks', ({ checks }) => {
-    expect(settingChecks().some(({ name, run }) => checks.test(name) && run().outcome === 'excepted')).toBe(true);
+    expect(allSettingChecks.some(({ name, run }) => checks.test(name) && run().outcome === 'excepted')).toBe(true);
   });
 
   it('find a call that ends at another time', () => {

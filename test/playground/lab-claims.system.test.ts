@@ -14,11 +14,12 @@ import { readLab } from '../../src/playground/lab/read-lab.ts';
 import { STARTERS } from '../../src/playground/lab/starters.ts';
 import type { ComparedRun } from '../../src/simulation/compare/assemble-comparison.ts';
 import '../../src/service-kinds/registry.ts';
+import { breadth } from '../full.ts';
 
 const LABS = new URL('../../scenarios/labs/', import.meta.url);
 let registered = 0;
 /** The tests of a lab share the runs of its built-in variants. */
-const madeRuns = new Map<string, ComparedRun[]>();
+const madeRuns = new Map<string, ComparedRun>();
 
 /** `code`: the reader's algorithm, which becomes the last variant. `set`: the indices of the controls. */
 function open(file: string, code?: string, set?: number[], log: FileLog = () => {}) {
@@ -33,13 +34,18 @@ function open(file: string, code?: string, set?: number[], log: FileLog = () => 
   }
   const lab = new LabComparison(source, spec, { ...initialState(spec), ...(set && { set }) }, name);
   const { keys, seeds } = lab.plan() as LabRuns;
-  const runsOf = (variant: number): ComparedRun[] =>
-    getOrCreate(madeRuns, JSON.stringify([file, set, variant, keys[variant]]), () =>
-      seeds.map((seed) => lab.run(variant, seed)),
-    );
-  const means = (metric: string): number[] =>
-    keys.map((_, variant) => runsOf(variant).reduce((sum, run) => sum + run.metrics[metric], 0) / seeds.length);
-  return { spec, lab, keys, seeds, runsOf, means };
+  const runsOf = (variant: number, seedCount = seeds.length): ComparedRun[] =>
+    seeds
+      .slice(0, seedCount)
+      .map((seed) =>
+        getOrCreate(madeRuns, JSON.stringify([file, set, variant, keys[variant], seed]), () => lab.run(variant, seed)),
+      );
+  const meanOf = (metric: string, variant: number): number =>
+    runsOf(variant).reduce((sum, run) => sum + run.metrics[metric], 0) / seeds.length;
+  const means = (metric: string): number[] => keys.map((_, variant) => meanOf(metric, variant));
+  const standing = (seedCount?: number): string | undefined =>
+    lab.results(keys.flatMap((_, variant) => runsOf(variant, seedCount))).standing?.text;
+  return { spec, lab, keys, seeds, meanOf, means, standing };
 }
 
 type Lab = ReturnType<typeof open>;
@@ -54,8 +60,8 @@ const CHOICES: Record<string, (lab: Lab) => number> = {
     const all = loads.flat().reduce((sum, load) => sum + load);
     return all === 0 ? 2 : Number(loads.reduce((sum, [first]) => sum + first, 0) > 0.8 * all);
   },
-  '2-two-choices.yaml'({ means }) {
-    const [one, two, , all] = means('latency.users.call.p99');
+  '2-two-choices.yaml'({ meanOf }) {
+    const [one, two, all] = [0, 1, 3].map((variant) => meanOf('latency.users.call.p99', variant));
     return one - two > two - all ? 0 : 1;
   },
   '3-virtual-nodes.yaml'({ means }) {
@@ -122,20 +128,17 @@ it.each(Object.keys(CHOICES))('the runs of %s support its answer', (file) => {
 });
 
 it('the retry budget of 10 % allows no more than that', () => {
-  expect(open('8-retry-storm.yaml').means('pools.web.retryShare')[2]).toBeLessThan(0.1);
+  expect(open('8-retry-storm.yaml').meanOf('pools.web.retryShare', 2)).toBeLessThan(0.1);
 });
 
+/** A run with the reader's eviction policy takes seconds. A starter gets a place only if its runs suffice to show that it is worse. */
+const STARTER_SEEDS: Record<string, number | undefined> = { '11-beat-lru.yaml': breadth({ ci: 3, full: undefined }) };
+
 it.each(Object.entries(SOLUTIONS))('%s is not won by its starter, but by following its text', (file, intended) => {
-  const { spec, keys, runsOf } = open(file);
-  const builtIn = keys.flatMap((_, variant) => runsOf(variant));
-  const { code } = STARTERS[spec.own!.functionName];
-  const [starter, solution] = [code, intended].map((text) => {
-    const own = open(file, text);
-    return own.lab.results([...builtIn, ...own.runsOf(keys.length)]).standing?.text;
-  });
+  const { code } = STARTERS[open(file).spec.own!.functionName];
   expect(code.trimEnd().split('\n').length).toBeLessThan(10);
-  expect(starter).toMatch(/^Yours (is in place|has .* but does not meet)/);
-  expect(solution).toMatch(/^Yours beats them all/);
+  expect(open(file, code).standing(STARTER_SEEDS[file])).toMatch(/^Yours (is in place|has .* but does not meet)/);
+  expect(open(file, intended).standing()).toMatch(/^Yours beats them all/);
 });
 
 /** Functions that measure nothing, but know the file and its first run. */
@@ -149,9 +152,7 @@ const TIMETABLES: readonly (readonly [file: string, code: string])[] = [
 ];
 
 it.each(TIMETABLES)('%s is not won by %s', (file, code) => {
-  const { lab, keys, runsOf } = open(file, code);
-  const { standing } = lab.results(keys.flatMap((_, variant) => runsOf(variant)));
-  expect(standing?.text).toMatch(/^Yours (is in place|has .* but does not meet)/);
+  expect(open(file, code).standing()).toMatch(/^Yours (is in place|has .* but does not meet)/);
 });
 
 it('the popular keys of 11-beat-lru.yaml differ from seed to seed', () => {

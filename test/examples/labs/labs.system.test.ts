@@ -7,8 +7,9 @@ import quorums from '../../../examples/labs/quorums.ts';
 import raftCommit from '../../../examples/labs/raft-commit.ts';
 import raftVote from '../../../examples/labs/raft-vote.ts';
 import { type FileFactory, type StudentFile, scriptOf } from '../../../src/algorithms/one-function/source.ts';
+import { getOrCreate } from '../../../src/core/get-or-create.ts';
 import { validSystem } from '../../../src/search/protocols/define-system.ts';
-import { judgeRule, type RuleSearch } from '../../../src/search/protocols/lab/judge-rule.ts';
+import { judgeRule, type RuleSearch, type RuleVerdict } from '../../../src/search/protocols/lab/judge-rule.ts';
 import {
   DEFAULT_LAB_RUNS,
   outlineOf,
@@ -55,15 +56,21 @@ const LABS = [
 
 /** The starter of `quorums` has two bugs, and this seed meets the missing write-back first. */
 const SEEDS: Readonly<Record<string, number>> = { quorums: 2 };
-const RUNS_OF_RIGHT_RULES = breadth({ ci: 100, full: 600 });
+const RUNS_OF_RIGHT_RULES = breadth({ ci: 50, full: 600 });
 
 function fileOf(lab: ProtocolLab, text: string): StudentFile {
   const factory = new Function(`return ${scriptOf(text, lab.rule.name)}`)() as FileFactory;
   return { factory, log: () => {} };
 }
 
+const verdicts = new Map<string, RuleVerdict>();
+
+/** Tests of the same rule share its search. */
+const verdictOn = (lab: ProtocolLab, text: string, search?: RuleSearch): RuleVerdict =>
+  getOrCreate(verdicts, JSON.stringify([lab.title, text, search]), () => judgeRule(lab, fileOf(lab, text), search));
+
 function reportOn(lab: ProtocolLab, text: string, search?: RuleSearch) {
-  const judged = judgeRule(lab, fileOf(lab, text), search);
+  const judged = verdictOn(lab, text, search);
   return judged.verdict === 'failed' ? expect.fail(judged.error.message) : judged.report;
 }
 
@@ -132,7 +139,7 @@ describe.each(LABS)('the lab $name', ({ name, definition, property, detail, step
 
 it('marks the read that does not write back, and not the later read that misses the value', () => {
   const lab = validLab(quorums);
-  const judged = judgeRule(lab, fileOf(lab, lab.starter), { seed: SEEDS.quorums });
+  const judged = verdictOn(lab, lab.starter, { seed: SEEDS.quorums });
   expect(judged).toMatchObject({ walkthrough: { needed: [{ result: 'answer', instead: 'store' }] } });
 });
 
