@@ -233,7 +233,9 @@ it.each([
     'empty/a.txt': '',
     'caches/a.js': 'export const evict = () => 0;',
   });
-  expect(call(cwd, 'compare', 'a.yaml', ...args, ...QUIET)).toMatchObject({
+  // These folders have code to load, which would end the warm process.
+  const fresh = args.includes('.') || args.includes('caches');
+  expect(fivenines(['compare', 'a.yaml', ...args, ...QUIET], { cwd, fresh })).toMatchObject({
     status: 2,
     stderr: expect.stringMatching(message),
   });

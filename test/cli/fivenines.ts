@@ -45,25 +45,64 @@ export interface CallOptions {
   readonly causes?: boolean;
   /** Starts a new process even if a warm one could make the call. */
   readonly fresh?: boolean;
+  /**
+   * Successive calls with this option and the same `--plugin` and `--algorithms` share a warm process. The files must not change
+   * between the calls. Their code must not log, read the clock or keep state, because each thread loads it only once.
+   */
+  readonly keepsPlugins?: boolean;
 }
+
+const USAGE_ERROR = 2;
 
 /** Windows has no `mkfifo`. */
 const ALWAYS_FRESH = process.platform === 'win32';
 
-/** Arguments of calls that load the user's code, connect to a server, read standard input or depend on new threads. */
-const NEEDS_OWN_PROCESS = /^(maelstrom|go|worker|-)$|^(--plugin|--queue|--verify-determinism|\/dev\/)/;
+/** Arguments of calls that run the user's programs, connect to a server, read standard input or depend on new threads. */
+const NEEDS_OWN_PROCESS = /^(maelstrom|go|worker|-)$|^(--queue|--verify-determinism|\/dev\/)/;
 
 /** Hunts have a process of their own, because they set other V8 flags. */
 const warmProcesses = new Map<'hunt' | 'other', WarmProcess>();
 
 function inWarmProcess(words: readonly string[], cwd: string): Finished {
   const kind = words[0] === 'hunt' ? 'hunt' : 'other';
-  const call = warmProcesses.get(kind) ?? startWarmProcess(MAIN);
+  const warm = warmProcesses.get(kind) ?? startWarmProcess(MAIN);
   warmProcesses.delete(kind);
-  const { status, stdout, stderr, isSpent } = call(words, cwd);
+  const { hasLoadedPlugins, ...finished } = callIn(warm, words, cwd);
+  if (!hasLoadedPlugins) warmProcesses.set(kind, warm);
+  return finished;
+}
+
+function callIn(warm: WarmProcess, words: readonly string[], cwd: string) {
+  const { status, stdout, stderr, hasLoadedPlugins } = warm.call(words, cwd);
   if (status === null) throw new Error(`fivenines ${words.join(' ')} ended its warm process\n${stdout}\n${stderr}`);
-  if (!isSpent) warmProcesses.set(kind, call);
-  return { status, stdout, stderr };
+  return { status, stdout, stderr, hasLoadedPlugins };
+}
+
+/** The process of the last call with `keepsPlugins`, and the paths of its plug-ins. */
+let withPlugins: { readonly paths: string; readonly warm: WarmProcess } | undefined;
+
+function inProcessWithPlugins(words: readonly string[], cwd: string, paths: string): Finished {
+  const kept = withPlugins;
+  withPlugins = undefined;
+  if (kept?.paths !== paths) kept?.warm.end();
+  const warm = kept?.paths === paths ? kept.warm : startWarmProcess(MAIN, { keepsPlugins: true });
+  const { hasLoadedPlugins, ...finished } = callIn(warm, words, cwd);
+  withPlugins = { paths, warm };
+  // In a new process, such a call would not know the plug-ins.
+  if (!hasLoadedPlugins && finished.status !== USAGE_ERROR)
+    throw new Error(`fivenines ${words.join(' ')} did not load its plug-ins`);
+  return finished;
+}
+
+function inFittingProcess(words: readonly string[], cwd: string, options: CallOptions): Finished {
+  const { input, fresh, keepsPlugins } = options;
+  if (ALWAYS_FRESH || fresh || input !== undefined || words.some((word) => NEEDS_OWN_PROCESS.test(word)))
+    return inNewProcess(words, cwd, input);
+  const paths = words.flatMap((word, i) =>
+    /^--(plugin|algorithms)$/.test(word) ? resolve(cwd, words[i + 1] ?? '') : [],
+  );
+  if (keepsPlugins && paths.length > 0) return inProcessWithPlugins(words, cwd, paths.join('\n'));
+  return words.some((word) => word.startsWith('--plugin')) ? inNewProcess(words, cwd) : inWarmProcess(words, cwd);
 }
 
 function inNewProcess(words: readonly string[], cwd: string, input = ''): Finished {
@@ -79,11 +118,10 @@ const ANSWERS_SO_FAR = /^.*: So far[:,] .*\n/gm;
 
 /** Throws, with all that is known, if the program was killed or never ran. */
 export function fivenines(args: readonly string[], options: CallOptions = {}): Finished {
-  const { cwd = temporaryFolder(), input, page, causes, fresh } = options;
+  const { cwd = temporaryFolder(), page, causes } = options;
   const asked = causes ? args : withoutExperiments(args);
   const words = withOneJob(page ? asked : withoutPage(asked));
-  const isOwn = ALWAYS_FRESH || fresh || input !== undefined || words.some((word) => NEEDS_OWN_PROCESS.test(word));
-  const finished = isOwn ? inNewProcess(words, cwd, input) : inWarmProcess(words, cwd);
+  const finished = inFittingProcess(words, cwd, options);
   return { ...finished, stderr: finished.stderr.replace(ANSWERS_SO_FAR, '') };
 }
 

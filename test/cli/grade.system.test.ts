@@ -33,8 +33,12 @@ function project(files: Record<string, string>): string {
   return cwd;
 }
 
-const grade = (cwd: string, ...words: string[]) =>
-  spawnSync(process.execPath, [MAIN, 'grade', 'lock-lab.js', '--runs', '50', ...words], {
+const GRADE = ['grade', 'lock-lab.js', '--runs', '50'];
+const grade = (cwd: string, ...words: string[]) => fivenines([...GRADE, ...words], { cwd });
+
+/** For a rule that never returns, and for a lab that has changed since the warm process has imported it. */
+const gradeInNewProcess = (cwd: string, ...words: string[]) =>
+  spawnSync(process.execPath, [MAIN, ...GRADE, ...words], {
     cwd,
     encoding: 'utf8',
     env: { ...process.env, FIVENINES_PLUGIN_SECONDS: '1' },
@@ -64,9 +68,9 @@ describe('the table of a class', () => {
     await until(() => existsSync(join(cwd, OUT, 'grades.jsonl')) && /"broken".*\n/.test(read(cwd, 'grades.jsonl')));
     killed.process.kill('SIGKILL');
     await killed.ended;
-    expect(ran(grade(cwd, 'class').stderr)).toEqual(['c']);
+    expect(ran(gradeInNewProcess(cwd, 'class').stderr)).toEqual(['c']);
     writeFileSync(join(cwd, 'class/d.js'), audible('d'));
-    expect(ran(grade(cwd, 'class').stderr)).toEqual(['d']);
+    expect(ran(gradeInNewProcess(cwd, 'class').stderr)).toEqual(['d']);
     expect(marks(cwd)).toEqual(['a.js passed', 'b.js broken', 'c.js failed', 'd.js passed']);
     expect([written(cwd, '.csv'), written(cwd, '.html')]).toEqual([['verdicts.csv'], ['b.html']]);
   });
@@ -78,7 +82,7 @@ describe('the table of a class', () => {
     for (const flags of [[], ['--seed', '2'], ['--runs', '60']])
       expect(ran(grade(cwd, 'class', ...flags).stderr)).toEqual(['a']);
     writeFileSync(join(cwd, 'lock-lab.js'), LOCK_LAB.replace('<= 1', '>= 0'));
-    expect(grade(cwd, 'class').status).toBe(0);
+    expect(gradeInNewProcess(cwd, 'class').status).toBe(0);
   });
 
   it('keeps its rows and names when one file is graded, and when its folder is renamed', () => {
@@ -286,7 +290,7 @@ describe('fivenines grade', () => {
       'class/ivy/notes.txt': '',
       'class/jon.js': rule('throw new Error("\\x1b[2J\\nred");'),
     });
-    const { status, stdout, stderr } = grade(cwd, 'class');
+    const { status, stdout, stderr } = gradeInNewProcess(cwd, 'class');
     expect(verdicts(cwd).map(({ name, verdict, reason }) => [name, verdict, reason])).toEqual([
       ["'=ada [31m.js", 'passed', expect.any(String)],
       ['bob', 'passed', expect.any(String)],
@@ -324,7 +328,7 @@ describe('fivenines grade', () => {
     [['lock-lab.js', 'mine.js', '--runs', '0'], '--runs'],
   ])('refuses %j', (words, message) => {
     const cwd = project({ 'mine.js': RIGHT, 'empty/.keep': '' });
-    const { status, stderr } = fivenines(['grade', ...words], { cwd, fresh: true });
+    const { status, stderr } = fivenines(['grade', ...words], { cwd });
     expect(stderr).toContain(message);
     expect(status).toBe(2);
   });

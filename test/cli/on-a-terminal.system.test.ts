@@ -1,17 +1,24 @@
 /**
  * Every command and method on a real terminal: to its end, interrupted with Ctrl-C, and resumed. Only there are progress lines drawn.
  *
- * @overBudget Every command needs its own terminal: to its end, interrupted, and resumed.
+ * @overBudget Every interrupted command needs its own process and terminal.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { COMMAND_NAMES } from '../../src/cli/load-commands.ts';
 import { breadth } from '../full.ts';
 import { redisInstalled, startRedis } from '../host/campaigns/queue/redis-server.ts';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { fivenines, folderWith, PROJECT, SMALL } from './fivenines.ts';
-import { type CtrlC, hasPseudoTerminal, onTerminal, type TerminalSession } from './pseudo-terminal.ts';
+import {
+  type CtrlC,
+  endWarmTerminals,
+  hasPseudoTerminal,
+  onTerminal,
+  onWarmTerminal,
+  type TerminalSession,
+} from './pseudo-terminal.ts';
 
 const POOL = `name: test
 duration: 5s
@@ -195,6 +202,11 @@ function expectTidy({ status, lines, erased }: TerminalSession, columns: number,
 const resultIn = (cwd: string, file: string): string =>
   readFileSync(join(cwd, 'o', file), 'utf8').replace(/"(wallSeconds|seconds|runsPerSecond)": ?[\d.e-]+/g, '');
 
+/** These commands run programs, load plug-ins, or depend on new threads. */
+const NEEDS_OWN_PROCESS = /^(maelstrom|go) |--plugin|--verify-determinism/;
+
+afterAll(endWarmTerminals);
+
 it('has a case for every command', () => {
   const covered = new Set([...Object.values(CASES).map(({ command }) => command.split(' ')[0]), 'worker']);
   expect([...covered].sort()).toEqual([...COMMAND_NAMES].sort());
@@ -211,7 +223,8 @@ describe.skipIf(!hasPseudoTerminal).each(WIDTHS)(
           const { command, before = [], endless = command, ctrlC, result, shows } = each;
           const cwd = folderWith(FILES);
           const call = async (words: string, columns: number, ctrlC?: CtrlC): Promise<TerminalSession> => {
-            const session = await onTerminal(words.split(' '), { cwd, columns, ctrlC });
+            const isWarm = ctrlC === undefined && !NEEDS_OWN_PROCESS.test(words);
+            const session = await (isWarm ? onWarmTerminal : onTerminal)(words.split(' '), { cwd, columns, ctrlC });
             expectTidy(session, columns, ctrlC === undefined ? 0 : 130);
             return session;
           };

@@ -1,7 +1,7 @@
 /**
  * A command changes only the files that fivenines wrote.
  *
- * @overBudget Commands that load code need a new process for each refusal.
+ * @overBudget Each plug-in needs a new process, and so does each call of `maelstrom`.
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -37,12 +37,7 @@ const LIST = '.fivenines.files';
 
 function call(command: string, cwd: string) {
   const words = command.split(' ').map((word) => (word.startsWith('examples/') ? join(PROJECT, word) : word));
-  return fivenines(words, {
-    cwd,
-    page: true,
-    causes: true,
-    fresh: words[0] === 'grade' || words.includes('--algorithms'),
-  });
+  return fivenines(words, { cwd, page: true, causes: true, keepsPlugins: true });
 }
 
 /** The tests that only need the output of a command share one call of it. */
@@ -87,9 +82,9 @@ describe("a folder with the user's files under every name that a command writes"
     ['compare map.yaml', []],
     ['compare x.yaml y.yaml --algorithms class --no-page', []],
     ['play x.yaml', []],
-    [`hunt ${LIMITER} --stop-after 1 --shrink-time 0s`, []],
-    [`hunt ${COMMIT}`, []],
+    [`hunt ${COMMIT} --shrink-time 0s`, []],
     [`explore ${COMMIT} --operations 1 --crashes 1`, []],
+    [`hunt ${LIMITER} --stop-after 1 --shrink-time 0s`, []],
     ['maelstrom test -w txn-list-append --bin examples/maelstrom/txn.ts --time-limit 1', []],
     ['grade raft-vote votes --runs 100', []],
   ])('loses no byte to %s', (command, before) => {
@@ -144,6 +139,15 @@ describe("a folder with the user's files under every name that a command writes"
 
 describe('a second command', () => {
   const RUN = 'run x.yaml --cause-budget 0 --no-page';
+
+  it('writes a finding beside one that the user has edited', () => {
+    const cwd = folderWith({});
+    const hunt = () =>
+      JSON.parse(call(`hunt ${LIMITER} --stop-after 1 --shrink-time 0s --json`, cwd).stdout).findings[0].file;
+    const first = hunt();
+    put(cwd, [first]);
+    expect([hunt(), usersFilesIn(cwd)]).toEqual([first.replace('.yaml', '-new.yaml'), [first]]);
+  });
 
   it("removes the charts, records and redrawn report of the result that it replaces, and not the user's", () => {
     const cwd = folderWith(FILES);
@@ -231,15 +235,6 @@ describe('a second command', () => {
     const cwd = folderWith({ '...yaml': POOL });
     call(RUN.replace('x.yaml', './...yaml'), cwd);
     expect(Object.keys(filesIn(cwd))).toContain('reports/...yaml/result.json');
-  });
-
-  it('writes a finding beside one that the user has edited', () => {
-    const cwd = folderWith({});
-    const hunt = () =>
-      JSON.parse(call(`hunt ${LIMITER} --stop-after 1 --shrink-time 0s --json`, cwd).stdout).findings[0].file;
-    const first = hunt();
-    put(cwd, [first]);
-    expect([hunt(), usersFilesIn(cwd)]).toEqual([first.replace('.yaml', '-new.yaml'), [first]]);
   });
 
   it('knows the files of a command that was killed, and removes its temporary ones', async () => {

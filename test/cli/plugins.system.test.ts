@@ -79,9 +79,8 @@ faults: [{crash: leader of db, at: 2s, for: 2s}]
 `,
   });
   const words = ['async.yaml', '--plugin', join(PROJECT, 'examples/async/raft.mjs')];
-  const { status, stdout, stderr } = fivenines(['run', ...words, '--json', '--no-report', '--cause-budget', '0'], {
-    cwd,
-  });
+  const options = { cwd, keepsPlugins: true };
+  const { status, stdout, stderr } = fivenines(['run', ...words, '--json', '--no-report'], options);
   expect(status, stderr).toBe(0);
   const { summary, violations } = JSON.parse(stdout);
   expect(violations).toEqual([]);
@@ -89,7 +88,7 @@ faults: [{crash: leader of db, at: 2s, for: 2s}]
   // Only a fifth of the requests come before the crash.
   expect(summary.availability.requests.mean).toBeGreaterThan(0.5);
 
-  expect(fivenines(['play', ...words], { cwd })).toEqual({
+  expect(fivenines(['play', ...words], options)).toEqual({
     status: 2,
     stdout: '',
     stderr: 'fivenines: an async node cannot run in a browser: use run, compare or hunt\n',

@@ -1,7 +1,7 @@
 /**
  * A command without a result of its own leaves no earlier one that looks current, and loses none.
  *
- * @overBudget It kills commands, and each call with a plug-in needs a new process.
+ * @overBudget It kills commands, and each plug-in needs a new process.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -28,7 +28,8 @@ const THROWS = '--plugin throws.mjs --set services.web.balancer=throws';
 const PICK = 'export const pick = (servers) => servers[0];';
 const VARY = '--vary services.web.serviceTime=10ms,20ms';
 
-const call = (command: string, cwd: string, page = false) => fivenines(command.split(' '), { cwd, page });
+const call = (command: string, cwd: string, page = false) =>
+  fivenines(command.split(' '), { cwd, page, keepsPlugins: true });
 const contentsOf = (folder: string): Record<string, string> =>
   Object.fromEntries(
     readdirSync(folder, { withFileTypes: true })

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { replaceHidden } from '../../src/core/sanitize-text.ts';
-import { fivenines, folderWith, PROJECT } from './fivenines.ts';
+import { fivenines, folderWith, PROJECT, temporaryFolder } from './fivenines.ts';
 
 const system = (limit: number, extra = ''): string => `import { defineLab, defineSystem } from 'fivenines';
 const odd = (name) => '=' + name + '\\x1b[2J\\x9b\\u202e\\r';
@@ -47,28 +47,31 @@ clients: {users: {kind: probe, target: odd, every: 100ms}}
 `,
 };
 
+const cwd = folderWith(FILES);
+mkdirSync(join(cwd, 'node_modules'));
+symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
+
+// Neighbours with the same plug-in share a process.
 it.each([
   ['hunt a.yaml --plugin broken.js --runs 20 --jobs 1', 1],
+  ['hunt a.yaml --plugin broken.js --runs 20 --jobs 1 --shard 1/1', 0],
+  ['explore a.yaml --plugin broken.js', 1],
+  ['run a.yaml --plugin broken.js --full --charts csv', 1],
+  ['compare a.yaml --plugin broken.js --vary duration=1s,2s --runs 2 --jobs 1', 1],
   ['hunt a.yaml --plugin sound.js --runs 20 --jobs 1', 0],
+  ['hunt a.yaml --plugin sound.js --ignore nothing', 2],
+  ['explore a.yaml --plugin sound.js --operations 1', 0],
+  ['run a.yaml --plugin sound.js --full --charts csv', 0],
   ['hunt a.yaml --plugin throws.js --runs 20 --jobs 1', 1],
   ['hunt a.yaml --plugin misuse.js --runs 20 --jobs 1', 1],
-  ['hunt a.yaml --plugin broken.js --runs 20 --jobs 1 --shard 1/1', 0],
-  ['hunt a.yaml --plugin sound.js --ignore nothing', 2],
-  ['explore a.yaml --plugin broken.js', 1],
-  ['explore a.yaml --plugin sound.js --operations 1', 0],
-  ['run a.yaml --plugin broken.js --full --charts csv', 1],
-  ['run a.yaml --plugin sound.js --full --charts csv', 0],
-  ['compare a.yaml --plugin broken.js --vary duration=1s,2s --runs 2 --jobs 1', 1],
   ['grade lab.js mine.js', 1],
 ])('%s', (command, status) => {
-  const cwd = folderWith(FILES);
-  mkdirSync(join(cwd, 'node_modules'));
-  mkdirSync(join(cwd, 'out'));
-  symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
-  const ended = fivenines([...command.split(' '), '--out', 'out'], { cwd, fresh: true });
-  const tables = readdirSync(join(cwd, 'out'), { recursive: true, encoding: 'utf8' })
+  const out = temporaryFolder();
+  const fresh = command.startsWith('grade');
+  const ended = fivenines([...command.split(' '), '--out', out], { cwd, fresh, keepsPlugins: true });
+  const tables = readdirSync(out, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.csv'))
-    .map((name) => readFileSync(join(cwd, 'out', name), 'utf8').replaceAll('\r\n', '\n'));
+    .map((name) => readFileSync(join(out, name), 'utf8').replaceAll('\r\n', '\n'));
   const lines = [ended.stdout, ended.stderr, ...tables].flatMap((text) => text.split('\n'));
   expect(lines.filter((line) => replaceHidden(line) !== line)).toEqual([]);
   expect(tables.join('\n')).not.toMatch(/(^|,)"?=/m);

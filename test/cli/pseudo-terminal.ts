@@ -3,6 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { MAIN } from './fivenines.ts';
+import { startWarmProcess, type WarmProcess } from './warm-process.ts';
 
 /** The `script` of macOS has other options. */
 export const hasPseudoTerminal: boolean = /util-linux/.test(
@@ -30,22 +31,22 @@ const COLOURS = new RegExp(`${'\x1b'}\\[[\\d;]*m`, 'g');
 
 const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 
+/** Returns the command that runs `command` on a terminal. */
+function inScript(command: readonly string[], columns: number): string[] {
+  // Without -echo, the terminal itself would write ^C. Without noflsh, Ctrl-C would discard output that has not been read.
+  const shell = `stty cols ${columns} rows 24 -echo noflsh; exec ${command.map(quoted).join(' ')}`;
+  const variables = ['SHELL=/bin/sh', 'TERM=xterm', 'NO_COLOR='];
+  return ['env', ...variables, 'script', '--quiet', '--return', '--flush', '--command', shell, '/dev/null'];
+}
+
 export function onTerminal(
   words: readonly string[],
   { cwd, columns, ctrlC }: { readonly cwd: string; readonly columns: number; readonly ctrlC?: CtrlC },
 ): Promise<TerminalSession> {
   const preload = join(import.meta.dirname, 'wait-for-ctrl-c.mjs');
-  const command = [process.execPath, '--import', preload, MAIN, ...words].map(quoted).join(' ');
-  const env = {
-    ...process.env,
-    SHELL: '/bin/sh',
-    TERM: 'xterm',
-    NO_COLOR: '',
-    ANSWERS_BEFORE_CTRL_C: ctrlC instanceof RegExp ? undefined : ctrlC?.toString(),
-  };
-  // Without -echo, the terminal itself would write ^C. Without noflsh, Ctrl-C would discard output that has not been read.
-  const shell = `stty cols ${columns} rows 24 -echo noflsh; exec ${command}`;
-  const script = spawn('script', ['--quiet', '--return', '--flush', '--command', shell, '/dev/null'], { cwd, env });
+  const [program, ...rest] = inScript([process.execPath, '--import', preload, MAIN, ...words], columns);
+  const env = { ...process.env, ANSWERS_BEFORE_CTRL_C: ctrlC instanceof RegExp ? undefined : ctrlC?.toString() };
+  const script = spawn(program, rest, { cwd, env });
   onTestFinished(() => void script.kill('SIGKILL'));
   let output = '';
   let isTyped = ctrlC === undefined;
@@ -56,6 +57,27 @@ export function onTerminal(
     script.stdin.write('\x03');
   });
   return new Promise((resolve) => script.on('close', (status) => resolve({ status, ...screenOf(output) })));
+}
+
+/** By the width of their terminal. */
+const warmProcesses = new Map<number, WarmProcess>();
+
+/** Like `onTerminal`, for a call that could use the warm process of `fivenines()` and that is not interrupted. */
+export function onWarmTerminal(
+  words: readonly string[],
+  { cwd, columns }: { readonly cwd: string; readonly columns: number },
+): TerminalSession {
+  const warm =
+    warmProcesses.get(columns) ?? startWarmProcess(MAIN, { onTerminal: (command) => inScript(command, columns) });
+  warmProcesses.delete(columns);
+  const { status, stdout, hasLoadedPlugins } = warm.call(words, cwd);
+  if (status !== null && !hasLoadedPlugins) warmProcesses.set(columns, warm);
+  return { status, ...screenOf(stdout) };
+}
+
+export function endWarmTerminals(): void {
+  for (const warm of warmProcesses.values()) warm.end();
+  warmProcesses.clear();
 }
 
 function screenOf(output: string): Omit<TerminalSession, 'status'> {

@@ -1,7 +1,7 @@
 /**
  * The system of a plug-in on the command line.
  *
- * @overBudget Each call loads a plug-in, and so needs a new process.
+ * @overBudget Each plug-in needs a new process.
  */
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -60,7 +60,7 @@ const cwd = folderWith({
 mkdirSync(join(cwd, 'node_modules'));
 symlinkSync(PROJECT, join(cwd, 'node_modules/fivenines'));
 const call = (command: string, ...words: string[]) =>
-  fivenines([command, 's.yaml', '--plugin', 'p.mjs', ...words], { cwd });
+  fivenines([command, 's.yaml', '--plugin', 'p.mjs', ...words], { cwd, keepsPlugins: true });
 
 describe('a system as a plug-in', () => {
   it('is hunted, drawn and replayed', () => {
@@ -79,6 +79,21 @@ describe('a system as a plug-in', () => {
     hunt('second', 600, '--shard', '2/2');
     expect(fivenines(['merge', 'resumed', 'second', '--out', 'merged'], { cwd, fresh: true }).status).toBe(0);
     expect(reportIn('merged')).toBe(reportIn('whole'));
+  });
+
+  it.each([
+    ['explore --crashes 1', 1, 'counts is violated in 3 steps'],
+    ['run --no-report --cause-budget 0', 1, 'counts'],
+    ['run --no-report --cause-budget 0 --set faults=[]', 0, 'No request failed'],
+    ['run --set topology.nodes=4', 2, 'counter cannot run on 4 nodes'],
+    ['hunt --runs 20 --faults none', 3, 'no run reached restarted'],
+    ['hunt --runs 20 --ignore counts', 0, 'no violations found'],
+    ['hunt --voters 3', 2, 'does not take --voters'],
+  ])('%s ends with %i', (line, code, text) => {
+    const [command, ...words] = line.split(' ');
+    const { status, stdout, stderr } = call(command, ...words);
+    expect(stdout + stderr).toContain(text);
+    expect(status).toBe(code);
   });
 
   it('is hunted with the clock faults of its file, and says how it treats the others', () => {
@@ -106,23 +121,8 @@ describe('a system as a plug-in', () => {
     ['play --plugin testing.mjs', 2, /imports fivenines\/testing \(in testing.mjs\), which/],
   ])('%s ends with %i', (line, code, text) => {
     const [command, ...words] = line.split(' ');
-    const { status, stdout, stderr } = fivenines([command, 's.yaml', ...words], { cwd });
+    const { status, stdout, stderr } = fivenines([command, 's.yaml', ...words], { cwd, keepsPlugins: true });
     expect(stdout + stderr).toMatch(text);
-    expect(status).toBe(code);
-  });
-
-  it.each([
-    ['explore --crashes 1', 1, 'counts is violated in 3 steps'],
-    ['run --no-report --cause-budget 0', 1, 'counts'],
-    ['run --no-report --cause-budget 0 --set faults=[]', 0, 'No request failed'],
-    ['run --set topology.nodes=4', 2, 'counter cannot run on 4 nodes'],
-    ['hunt --runs 20 --faults none', 3, 'no run reached restarted'],
-    ['hunt --runs 20 --ignore counts', 0, 'no violations found'],
-    ['hunt --voters 3', 2, 'does not take --voters'],
-  ])('%s ends with %i', (line, code, text) => {
-    const [command, ...words] = line.split(' ');
-    const { status, stdout, stderr } = call(command, ...words);
-    expect(stdout + stderr).toContain(text);
     expect(status).toBe(code);
   });
 });

@@ -1,7 +1,7 @@
 /**
  * What the user gave is used, or named: every command and method against every kind of input that can be without effect.
  *
- * @overBudget Each call loads plug-ins, and so needs a new process.
+ * @overBudget Each set of plug-ins needs a new process.
  */
 
 import { readFileSync } from 'node:fs';
@@ -81,7 +81,9 @@ const wordsOf = (command: string): string[] => command.split(' ').map((word) => 
 
 /** The faults and plug-ins that the warnings of a command name. */
 function unusedIn(command: string): string[] {
-  const { status, stdout, stderr } = fivenines(wordsOf(command), { cwd });
+  // `merge` loads the plug-ins of its shards without naming them.
+  const fresh = command.startsWith('merge');
+  const { status, stdout, stderr } = fivenines(wordsOf(command), { cwd, fresh, keepsPlugins: true });
   expect([0, 3], stdout + stderr).toContain(status);
   const text = (stdout + stderr).replace(/\s+/g, ' ');
   const warnings = text.matchAll(/(?:fault (\S+)|faults \((.*?)\)) touched nothing|plug-in (\S+) has no effect/g);
@@ -93,26 +95,27 @@ const PLUGINS = '--plugin first.mjs --plugin spare.mjs';
 const VARY = '--vary services.web.serviceTime=10ms,20ms';
 const BOTH = ['idle', 'spare.mjs'];
 
+/** Neighbours with the same plug-ins share a process. */
 const UNUSED: readonly (readonly [method: string, command: string, named: readonly string[]])[] = [
   ['sequential', `run short.yaml ${PLUGINS}`, BOTH],
   ['fast-forward', `run short.yaml --set duration=20min --set fastForward=always ${PLUGINS}`, BOTH],
   ['estimate', `run year.yaml --precision 1 ${PLUGINS}`, BOTH],
-  ['rare events', 'run rare.yaml --rare-events 5 --plugin spare.mjs', BOTH],
-  ['shard', `run short.yaml --shard 1/1 --out shard ${PLUGINS}`, ['spare.mjs']],
-  ['its shard', 'merge shard', BOTH],
+  ['shard', `run short.yaml --shard 1/1 --no-page --cause-budget 0 --out shard ${PLUGINS}`, ['spare.mjs']],
   ['variants', `compare short.yaml ${VARY} ${PLUGINS}`, BOTH],
   ['rare events', 'compare rare.yaml --set rareEvents.cycles=5 --vary clients.probes.timeout=1s,2s', ['idle']],
   ['by incidents', `compare year.yaml --precision 1 ${VARY} ${PLUGINS}`, BOTH],
   ['remedies', `compare short.yaml --budget 2 ${PLUGINS}`, BOTH],
   ['remedies by incidents', `compare year.yaml --precision 1 --budget 2 ${PLUGINS}`, BOTH],
   ['map', `compare map.yaml ${PLUGINS}`, BOTH],
+  ['file', `play short.yaml ${PLUGINS}`, ['spare.mjs']],
+  ['file', `validate short.yaml ${PLUGINS}`, ['spare.mjs']],
+  ['merged shard', 'merge shard', BOTH],
+  ['rare events', 'run rare.yaml --rare-events 5 --plugin spare.mjs', BOTH],
   ['protocol', 'hunt store.yaml --runs 1 --plugin spare.mjs --plugin always.mjs --plugin fault.ts', ['spare.mjs']],
   ['cache', 'hunt cache.yaml --runs 1 --plugin oldest.mjs --plugin counter.mjs', ['counter.mjs']],
   ['drawn policy', 'hunt plain-cache.yaml --runs 1 --plugin oldest.mjs', []],
   ['system', 'hunt counter.yaml --runs 1 --plugin counter.mjs --plugin spare.mjs', ['spare.mjs']],
   ['system', 'explore counter.yaml --plugin counter.mjs --plugin always.mjs --time 1s', ['always.mjs']],
-  ['file', `play short.yaml ${PLUGINS}`, ['spare.mjs']],
-  ['file', `validate short.yaml ${PLUGINS}`, ['spare.mjs']],
   ['fault', 'validate store.yaml --plugin fault.ts', ['fault.ts']],
   ['built-in model', 'linearizable history.jsonl --plugin always.mjs', ['always.mjs']],
   ['all', 'list --plugin empty.mjs --plugin spare.mjs', ['empty.mjs']],
@@ -137,13 +140,13 @@ describe('input without effect is named, and used input is not', () => {
   it.each([
     ['a plug-in of one variant', `compare varied.yaml ${NO_IDLE} ${PLUGINS}`, []],
     ['a plug-in of the comparison', `validate varied.yaml ${PLUGINS}`, []],
-    ['a plug-in of one of the files', `validate short.yaml cache.yaml --plugin first.mjs --plugin oldest.mjs`, []],
     [
       'a plug-in that --set replaces',
       `run short.yaml ${NO_IDLE} --set services.web.balancer=spare ${PLUGINS}`,
       ['first.mjs'],
     ],
     ['a plug-in that is called like a service', `validate namesake.yaml ${PLUGINS}`, ['spare.mjs']],
+    ['a plug-in of one of the files', `validate short.yaml cache.yaml --plugin first.mjs --plugin oldest.mjs`, []],
     ['an invariant', 'validate store.yaml --plugin always.mjs', []],
     ['an invariant of logs', 'validate store.yaml --set verify.logs=true --plugin logs.mjs', []],
     [

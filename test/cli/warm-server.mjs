@@ -1,17 +1,22 @@
 /**
  * The process behind `warm-process.ts`: it runs the bundled command line once for each call that it reads from a named pipe, and
- * writes the exit code to another. It ends when the first pipe is closed, or when a call has loaded a plug-in.
+ * writes the exit code to another. It ends when the first pipe is closed, or when a call has loaded a plug-in that it may not keep.
  */
 import { once } from 'node:events';
 import { openSync, readSync, writeSync } from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
+import { enableCompileCache, getCompileCacheDir, syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
+import { dirname } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import threads from 'node:worker_threads';
 
 const [main, callsPath, repliesPath] = process.argv.slice(2);
 const calls = openSync(callsPath, 'r');
 const replies = openSync(repliesPath, 'w');
+
+// As in main.ts: later processes and their threads load the compiled code.
+enableCompileCache();
+if (getCompileCacheDir() !== undefined) process.env.NODE_COMPILE_CACHE ??= dirname(getCompileCacheDir());
 
 /** Idle threads by the URL of their module. */
 const parked = new Map();
@@ -20,6 +25,7 @@ const parked = new Map();
 class ReusableWorker extends threads.Worker {
   #url;
   #unanswered = 0;
+  #hasPlugins = false;
 
   constructor(module) {
     super(module);
@@ -27,6 +33,10 @@ class ReusableWorker extends threads.Worker {
   }
 
   postMessage(...message) {
+    // A new thread would fail for lack of the plug-ins, and this one must not hide that.
+    const namesPlugins = message[0]?.plugins?.length > 0;
+    if (this.#hasPlugins && !namesPlugins) throw new Error(`a task for ${this.#url} does not name the plug-ins`);
+    this.#hasPlugins = namesPlugins;
     this.#unanswered++;
     super.postMessage(...message);
   }
@@ -38,7 +48,8 @@ class ReusableWorker extends threads.Worker {
   }
 
   async terminate() {
-    if (this.#unanswered !== 0) return await super.terminate();
+    // A student's rule freezes the built-ins of its thread, and may leave state there.
+    if (this.#unanswered !== 0 || this.#url.endsWith('/grade-worker.js')) return await super.terminate();
     for (const event of ['message', 'error', 'exit']) this.removeAllListeners(event);
     this.unref();
     parked.set(this.#url, [...(parked.get(this.#url) ?? []), this]);
@@ -46,11 +57,15 @@ class ReusableWorker extends threads.Worker {
   }
 }
 
+/** The threads that were started with options, such as the watchdog of plug-ins. They end with their call. */
+const singleUse = [];
+
 threads.Worker = new Proxy(threads.Worker, {
-  construct: (Worker, [module, options]) =>
-    options === undefined
-      ? (parked.get(String(module))?.pop() ?? new ReusableWorker(module))
-      : new Worker(module, options),
+  construct(Worker, [module, options]) {
+    if (options === undefined) return parked.get(String(module))?.pop() ?? new ReusableWorker(module);
+    singleUse.push(new Worker(module, options));
+    return singleUse.at(-1);
+  },
 });
 syncBuiltinESMExports();
 
@@ -69,6 +84,7 @@ async function serve({ words, cwd }) {
     process.off('exit', handler);
     handler(status);
   }
+  await Promise.all(singleUse.splice(0).map((thread) => thread.terminate()));
   process.removeAllListeners('SIGINT').removeAllListeners('SIGTERM');
   process.exitCode = undefined;
   process.chdir(tmpdir());
@@ -77,8 +93,10 @@ async function serve({ words, cwd }) {
 
 const buffer = Buffer.alloc(1 << 16);
 for (let length = readSync(calls, buffer); length > 0; length = readSync(calls, buffer)) {
-  const status = await serve(JSON.parse(buffer.toString('utf8', 0, length)));
-  const isSpent = loadedPlugins.length > 0;
-  writeSync(replies, JSON.stringify([status, isSpent]));
-  if (isSpent) process.exit();
+  const call = JSON.parse(buffer.toString('utf8', 0, length));
+  const status = await serve(call);
+  const hasLoadedPlugins = loadedPlugins.splice(0).length > 0;
+  if (call.endMark) writeSync(1, call.endMark);
+  writeSync(replies, JSON.stringify([status, hasLoadedPlugins]));
+  if (hasLoadedPlugins && !call.keepsPlugins) process.exit();
 }
