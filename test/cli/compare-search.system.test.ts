@@ -59,14 +59,14 @@ expect: [availability.time.nines >= 3]
   const { answer, method, goal } = resultOf(
     text,
     '--vary',
-    'services.web.instances=1..3',
+    'services.web.instances=1..2',
     '--method',
     'incidents',
     '--precision',
     '0.5',
   );
   expect([method.name, answer]).toEqual(['incidents', expect.stringContaining('that meet the goal: 2.')]);
-  expect(goal.variants.slice(0, 2)).toMatchObject([{ verdict: 'missed' }, { verdict: 'met' }]);
+  expect(goal.variants).toMatchObject([{ verdict: 'missed' }, { verdict: 'met' }]);
 });
 
 it.each([

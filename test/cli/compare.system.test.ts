@@ -123,7 +123,7 @@ compare: {vary: {services.web.balancer: [ring-hash, rendezvous]}, metrics: [load
 
   it('says that it was stopped while it was still reading what to compare', async () => {
     const cwd = folderWith();
-    const many = ['--vary', 'duration=20s..219s:200', '--runs', '200'];
+    const many = ['--vary', 'duration=20s..39s:20', '--runs', '2000'];
     const child = spawn(process.execPath, [MAIN, 'compare', 'small.yaml', ...many], {
       cwd,
       env: {

@@ -57,7 +57,9 @@ it('is also the method of a search for remedies, but not of named variants', () 
     fivenines(['compare', 'hour.yaml', '--no-report', ...words], { cwd }).stdout;
   const remedies = compare('--budget', '2').replace(/\s+/g, ' ');
   expect(remedies).toContain('Steady time was extrapolated; --no-fast-forward turns that off.');
-  const named: Comparison = JSON.parse(compare('--vary', 'services.web.serviceTime=1ms,2ms', '--runs', '1', '--json'));
+  // The first variant is the scenario itself.
+  const rates = ['--vary', 'clients.users.arrivals.poisson=200/s,1/s'];
+  const named: Comparison = JSON.parse(compare(...rates, '--runs', '1', '--json'));
   const extrapolated = named.metrics.findIndex(({ name }) => name === 'extrapolatedSeconds');
   expect(named.variants.map(({ means }) => means[extrapolated]?.mean ?? 0)).toEqual([0, 0]);
 });

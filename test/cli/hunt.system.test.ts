@@ -33,6 +33,9 @@ function broken(id: string): string[] {
   return ['--plugin', join(dirname(plugins.get(id) ?? ''), 'needs-node.mjs'), '--protocol', 'my-raft'];
 }
 
+/** R9 needs no fault. Each further finding would cost a page. */
+const onlyR9 = (): string[] => [...broken('R9'), '--faults', 'none', '--properties', 'commit-quorum'];
+
 const resultIn = (folder: string): HuntResult => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
 
 /** The value of a labelled line of the summary. */
@@ -40,7 +43,7 @@ const printed = (stdout: string, label: string): string =>
   new RegExp(`^  ${label} +(.*)$`, 'm').exec(stdout)?.[1] ?? 'missing';
 
 function hunt(args: readonly string[], cwd = folderWith({ 'raft.yaml': HUNT })) {
-  const { status, stdout, stderr } = fivenines(['hunt', 'raft.yaml', '--json', ...args], { cwd });
+  const { status, stdout, stderr } = fivenines(['hunt', 'raft.yaml', '--json', ...args], { cwd, keepsPlugins: true });
   return { status, stderr, result: (stdout === '' ? undefined : JSON.parse(stdout)) as HuntResult, cwd };
 }
 
@@ -113,7 +116,7 @@ describe('fivenines hunt', () => {
   it('loses no finding when it is killed, goes on from there, and says why a plug-in that needs Node gets no playable page', async () => {
     const cwd = folderWith({ 'raft.yaml': HUNT });
     const journal = join(cwd, 'reports/hunts/raft/hunt.jsonl');
-    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--runs', '100000', '--shrink-time', '0s', ...broken('R9')];
+    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--runs', '100000', '--shrink-time', '0s', ...onlyR9()];
     const child = spawn(process.execPath, [MAIN, ...args], { cwd, stdio: 'ignore' });
     const lines = (): string[] => (existsSync(journal) ? readFileSync(journal, 'utf8').split('\n').slice(1, -1) : []);
     const of = (type: string) => lines().filter((line) => line.startsWith(`{"type":"${type}"`));
@@ -124,7 +127,7 @@ describe('fivenines hunt', () => {
     await end;
     const more = runs() + 4;
     const resume = ['--resume', '--runs', String(more), '--shrink-time', '0s'];
-    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...resume, ...broken('R9')], { cwd });
+    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...resume, ...onlyR9()], { cwd });
     const result = resultIn(dirname(journal));
     expect(status).toBe(1);
     expect(result.runs).toBe(more);
@@ -136,7 +139,7 @@ describe('fivenines hunt', () => {
   it('keeps what it found when it is interrupted, and exits with 130', async () => {
     const cwd = folderWith({ 'raft.yaml': HUNT });
     const journal = join(cwd, 'reports/hunts/raft/hunt.jsonl');
-    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--time', '10min', ...broken('R9')];
+    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--time', '10min', ...onlyR9()];
     const child = spawn(process.execPath, [MAIN, ...args], { cwd, stdio: 'ignore' });
     await until(() => existsSync(journal) && readFileSync(journal, 'utf8').includes('"type":"finding"'));
     const end = ended(child);

@@ -3,12 +3,14 @@
  *
  * @overBudget Each call loads a plug-in or is interrupted, and so needs a new process.
  */
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { BUILD_TIMEOUT_MS, hasGo } from '../programs/go/has-go.ts';
 import { start, until } from './background.ts';
-import { folderWith, MAIN, PROJECT } from './fivenines.ts';
+import { fivenines, folderWith, MAIN, PROJECT } from './fivenines.ts';
 
 const SCENARIO = `name: own balancer
 duration: 5s
@@ -37,31 +39,44 @@ const RUN = 'run a.yaml --set services.web.balancer=mine --no-report --cause-bud
 const COMPARE = 'compare a.yaml --vary services.web.balancer=round-robin,mine,random --no-page --jobs 1';
 
 describe('a plug-in', () => {
-  it('draws the same numbers from Math.random with any number of threads, and others for another seed', async () => {
+  it('draws the same numbers from Math.random with any number of threads, and others for another seed', () => {
     const plugin = balancer(
       'return Math.floor((random() + offset) * 1.5)',
       'const { random } = Math; const offset = random();',
     );
-    const runs = async (flags: string): Promise<string[]> =>
-      JSON.parse((await call(`${RUN} --json ${flags}`, plugin)).stdout).runs.map(
-        (run: { fingerprint: string }) => run.fingerprint,
-      );
-    const all = await runs('--jobs 1 --seed 1');
-    expect(await runs('--jobs 2 --seed 1')).toEqual(all);
-    expect((await runs('--jobs 1 --seed 2')).slice(0, 3)).toEqual(all.slice(1));
+    const cwd = folderWith({ 'a.yaml': SCENARIO, 'mine.mjs': plugin });
+    const runs = (flags: string, fresh = false): string[] => {
+      const words = `${RUN} --json --plugin mine.mjs ${flags}`.split(' ');
+      const { stdout } = fivenines(words, { cwd, fresh, keepsPlugins: true });
+      return JSON.parse(stdout).runs.map((run: { fingerprint: string }) => run.fingerprint);
+    };
+    const all = runs('--jobs 1 --seed 1');
+    expect(runs('--jobs 2 --seed 1', true)).toEqual(all);
+    expect(runs('--jobs 1 --seed 2').slice(0, 3)).toEqual(all.slice(1));
   });
 
-  it.each([
-    'Date.now()',
-    'performance.now()',
-    'new Date()',
-    'process.hrtime.bigint()',
-    'new Intl.DateTimeFormat().format()',
-  ])('gets a warning for %s', async (clock) => {
-    const { status, stdout, stderr } = await call(`${RUN} --json --jobs 1`, balancer(`${clock}; return 0`));
+  it('gets a warning for Date.now()', async () => {
+    const { status, stdout, stderr } = await call(`${RUN} --json --jobs 1`, balancer('Date.now(); return 0'));
     const warning = expect.stringMatching(/reads the wall clock with \S+ at mine\.mjs:5:/);
     expect([status, JSON.parse(stdout).warnings, stderr]).toEqual([0, [warning], warning]);
   });
+
+  // A thread notices only its first reading, so each clock needs a process.
+  it.each(['performance.now()', 'new Date()', 'process.hrtime.bigint()', 'new Intl.DateTimeFormat().format()'])(
+    'is noticed if it calls %s',
+    (clock) => {
+      const watch = pathToFileURL(join(PROJECT, 'dist/host/plugins/watch-wall-clock.js'));
+      const cwd = folderWith({
+        'mine.mjs': `export const pick = () => ${clock};`,
+        'thread.mjs': `import { wallClockWarnings, watchWallClock } from '${watch}';
+          watchWallClock([import.meta.dirname + '/mine.mjs']);
+          (await import('./mine.mjs')).pick();
+          console.log(JSON.stringify(wallClockWarnings()));`,
+      });
+      const warnings = JSON.parse(execFileSync(process.execPath, ['thread.mjs'], { cwd, encoding: 'utf8' }));
+      expect(warnings).toEqual([expect.stringMatching(/reads the wall clock with \S+ at mine\.mjs:1:/)]);
+    },
+  );
 
   it('gets no warning for a date that it computes, or for a log line', async () => {
     const { stdout, stderr } = await call(`${RUN} --jobs 1 --runs 1`, balancer('console.log(new Date(0)); return 0'));
