@@ -9,6 +9,7 @@
  */
 
 import { firstOf } from '../../../core/first-of.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { CauseTable, CauseTables } from '../../../engine/measure/causes/attribution.ts';
 import type { LossMeasure, MeasuredCauses } from '../../../engine/measure/causes/measured-causes.ts';
 import { causeTable } from '../../../engine/measure/causes/summarize-causes.ts';
@@ -80,6 +81,8 @@ export class RunSearch {
   private readonly pruned = new Set<number>();
   /** The variants that were picked from many guesses. They are listed only with a confirmed gain. */
   private readonly varied = new Set<number>();
+  /** By variant. A judgement holds until that variant or the unchanged scenario gets another run. */
+  private readonly judgements = new Map<number, JudgedTrial | undefined>();
   private readonly screenings = new Map<Scenario, RunMeasurement>();
   private invalid: readonly InvalidCandidate[] = [];
   private metric = '';
@@ -106,6 +109,8 @@ export class RunSearch {
     this.spent += workOf(measured);
     if (isScreening) return void this.screenings.set(scenario, measured);
     if (examined !== undefined) this.examined.push(examined);
+    if (variant === 0) this.judgements.clear();
+    else this.judgements.delete(variant);
     const own = this.runs.get(variant) ?? new Map<number, ComparedRun>();
     this.runs.set(variant, own.set(seed, { ...measured, variant, seed }));
   }
@@ -249,7 +254,9 @@ export class RunSearch {
 
   private judge(variant: number): JudgedTrial | undefined {
     const scenarios = { baseline: this.subject.scenario, changed: this.scenarioOf(variant) };
-    return judgeTrial(this.metric, this.runsOf(0), this.runsOf(variant), false, scenarios);
+    return getOrCreate(this.judgements, variant, () =>
+      judgeTrial(this.metric, this.runsOf(0), this.runsOf(variant), false, scenarios),
+    );
   }
 
   private isConfirmed(variant: number): boolean {
