@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 /** The entry point. It turns on Node's compile cache and starts a thread before it loads the program. */
-import module from 'node:module';
-import { dirname } from 'node:path';
+import { enableCompileCache } from '../host/process/compile-cache.ts';
 import { prestartWorker } from '../host/process/idle-threads.ts';
 
 /** Until the program is loaded, which has the exit codes and can tell whose fault an error is. */
@@ -22,11 +21,7 @@ if (Number.parseInt(process.versions.node, 10) < NODE_MIN) {
   process.exit(2);
 }
 
-// A named import would fail on an older Node before the message above.
-module.enableCompileCache();
-const folder = module.getCompileCacheDir();
-// Threads look there, for a folder of their version.
-if (folder !== undefined) process.env.NODE_COMPILE_CACHE ??= dirname(folder);
+enableCompileCache();
 
 /** Beside this file, once it is bundled. */
 const THREADS = new Map([

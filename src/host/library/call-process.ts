@@ -1,5 +1,6 @@
 /** The process of library calls, one at a time. Like the command line, it starts a thread before it loads the rest. */
 import { parse } from 'node:path';
+import { enableCompileCache } from '../process/compile-cache.ts';
 import { prestartWorker } from '../process/idle-threads.ts';
 import { type CallRequest, END_OF_CALL, needsOwnProcess } from './call-messages.ts';
 
@@ -17,6 +18,8 @@ function takeSignal(): AbortSignal {
   call ??= new AbortController();
   return call.signal;
 }
+
+enableCompileCache();
 
 // A terminal sends Ctrl-C to this process too, but the caller decides what it means. If the caller ends, the channel closes.
 process.on('SIGINT', () => {});
