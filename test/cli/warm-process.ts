@@ -36,7 +36,7 @@ function readUpToEndMark(file: string): string {
   const sleeper = new Int32Array(new SharedArrayBuffer(4));
   for (;;) {
     const text = readFileSync(file, 'utf8');
-    if (text.endsWith(END_MARK)) return text.slice(0, -END_MARK.length);
+    if (text.includes(END_MARK)) return text.slice(0, text.indexOf(END_MARK));
     Atomics.wait(sleeper, 0, 0, 5);
   }
 }
