@@ -1,7 +1,7 @@
 /**
  * What the README and the pages under docs/ say is what happens: every command and every snippet is run.
  *
- * @overBudget It runs every command of the manual, and each one with a plug-in needs a new process.
+ * @overBudget It runs every command of the manual, and most of those with a plug-in need a new process.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -15,6 +15,7 @@ import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
 import { HISTORY_BYTES_MAX } from '../src/host/files/read-history.ts';
 import { NODES_MAX } from '../src/scenario/compile/compile-topology.ts';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
+import { breadth } from './full.ts';
 
 const pagesIn = (folder: string): string[] =>
   readdirSync(join(PROJECT, folder))
@@ -60,6 +61,10 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/duration: 5min([\s\S]*)at: 1min/, 'duration: 30s$1at: 5s'],
   [/duration: 3min([\s\S]*)at: 1min/, 'duration: 1min$1at: 15s'],
   [/duration: 10min/, 'duration: 125s'],
+  [/duration: 30s([\s\S]*)at: 10s, for: 15s/, 'duration: 6s$1at: 2s, for: 3s'],
+  [/(?<=^# size\.yaml\n.*\n)duration: 30s/, 'duration: 6s'],
+  [/(?<=^# consensus\.yaml\n[\s\S]*)poisson: 50\/s/, 'poisson: 10/s'],
+  [/(?<=^# balancers\.yaml\n.*\n)duration: 10s\nwarmup: 5s/, 'duration: 2s\nwarmup: 1s'],
   [/duration: 1min\nwarmup: 10s/, 'duration: 3s\nwarmup: 500ms'],
   [/duration: 1min(?=\ntopology.*nodes: 10)/, 'duration: 3s'],
   [/at: 20s, for: 20s/, 'at: 1s, for: 1s'],
@@ -69,10 +74,23 @@ const shorter = (text: string): string => SHORTER.reduce((short, [long, by]) => 
 /** Shrinking takes most of the time of a hunt that finds a bug. `cli/hunt.system.test.ts` and `search/hunt/shrink/` test it. */
 const WITHOUT_SHRINKING = ['--shrink-time', '0s'];
 
+/** The shortened values of a shipped scenario with a plug-in. It keeps its faults. `shipped-scenarios` checks its expectations. */
+const SHORTER_WITH_PLUGIN: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/^run examples\/plugins\/keep-alive/, ['duration=1h', 'warmup=1min', 'expect=[]']],
+  [/^compare my-raft\//, ['duration=30s']],
+  [/^compare examples\/plugins\//, ['duration=1s', 'warmup=500ms']],
+  [/^compare (examples\/mencius|scenarios\/labs)\/.*--plugin/, ['duration=10s', 'warmup=2s']],
+];
+
+const HUNT_RUNS = breadth({ ci: 2, full: 4 });
+const setting = (values: readonly string[]): string[] => values.flatMap((value) => ['--set', value]);
+
 /** The command with fewer and shorter runs. `isShipped`: its file is not shown on the page, and so was not shortened there. */
 const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] => {
   const short = command
-    .replace(/--runs (100|20|20000)\b/, '--runs 4')
+    .replace(/(?<=^hunt .*)--runs (100|20)\b/, `--runs ${HUNT_RUNS}`)
+    .replace(/--runs (100|20000)\b/, '--runs 4')
+    .replace('--budget 20', '--budget 2')
     .replace('tau=10ms,50ms,100ms,200ms,400ms', 'tau=10ms,400ms')
     .replace('2min --trace-to 3min', '2s --trace-to 3s');
   const quotedOrPlain = short.matchAll(/'([^']*)'|(\S+)/g);
@@ -80,11 +98,12 @@ const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] 
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
   if (words[0] === 'run') words.push('--no-auto-rare-events');
   if (words[0] === 'hunt') words.push(...WITHOUT_SHRINKING);
-  if (command === 'compare nines.yaml') words.push('--budget', '2');
+  if (/^compare (nines\.yaml$|crash\.yaml --metrics)/.test(command)) words.push('--budget', '2');
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
-    words.push(...['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]'].flatMap((value) => ['--set', value]));
+    words.push(...setting(['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]']));
   }
+  words.push(...setting(SHORTER_WITH_PLUGIN.find(([pattern]) => pattern.test(command))?.[1] ?? []));
   if (words[0] === 'run') return [...words, '--runs', '1', '--jobs', '1'];
   return words[0] === 'compare' ? [...words, '--runs', '1', '--jobs', '1'] : words;
 };
@@ -110,8 +129,11 @@ function readersFolder(page: string): string {
   return cwd;
 }
 
-/** The first call of each command gets a new process, where it cannot rely on a module that another command has loaded. */
-const calledCommands = new Set<string>();
+/**
+ * The first call of each command gets a new process, where it cannot rely on a module that another command has loaded.
+ * The warm process of hunts runs no other command.
+ */
+const calledCommands = new Set(['hunt']);
 
 /** A hunt of a shipped example does the same on every page, so it runs only for the first page that has it. */
 const ownCommandsOf = (page: string): string[] =>
@@ -130,7 +152,9 @@ describe.each(PAGES.filter((page) => ownCommandsOf(page).length > 0))('%s', (pag
     const words = fewer(command, hasPage, !shownFiles.includes(command.split(' ')[1]));
     const fresh = !calledCommands.has(words[0]);
     calledCommands.add(words[0]);
-    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage, causes: hasPage, fresh });
+    // Only this plug-in has many commands in a row.
+    const keepsPlugins = command.includes('--plugin examples/mencius/');
+    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage, causes: hasPage, fresh, keepsPlugins });
     const finds = /^hunt .*--stop-after|^maelstrom .*--test-count/.test(command);
     // A weekly release does not happen in a shortened run, a random fault may not, and new machines come too late for it.
     const expected =

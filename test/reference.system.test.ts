@@ -74,8 +74,9 @@ describe('the reference', () => {
     const { scenario, files, command } = EXAMPLES[topic];
     expect(PAGES[`${topic}.md`]).toContain(scenario ?? command);
     const cwd = folderWith({ ...files, 'example.yaml': scenario ?? '' });
+    const oneRun = command?.startsWith('run ') ? ['--runs', '1'] : [];
     if (scenario === undefined || command?.includes('--plugin'))
-      expect(fivenines(command.split(' '), { cwd })).toMatchObject({ status: 0, stderr: '' });
+      expect(fivenines([...command.split(' '), ...oneRun], { cwd })).toMatchObject({ status: 0, stderr: '' });
     else {
       const loaded = loadScenario(join(cwd, 'example.yaml'), {});
       expect('problems' in loaded ? loaded.problems : []).toEqual([]);

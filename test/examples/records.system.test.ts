@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, expect, it } from 'vitest';
-import { fivenines, PROJECT, temporaryFolder } from '../cli/fivenines.ts';
+import { fivenines, folderWith, PROJECT, temporaryFolder } from '../cli/fivenines.ts';
 
 const SCRIPT = join(PROJECT, 'examples/steps/scale-by-hand.mjs');
 const PYTHON = process.env.FIVENINES_TEST_PYTHON ?? 'python3';
@@ -44,14 +44,8 @@ describe.skipIf(!hasPandas)(
 
     it('draws the latencies of the guide', () => {
       const out = temporaryFolder();
-      const words = [
-        'compare',
-        'examples/mencius/sites.yaml',
-        '--plugin',
-        'examples/mencius/mencius.ts',
-        '--runs',
-        '1',
-      ];
+      const command = 'compare examples/mencius/sites.yaml --plugin examples/mencius/mencius.ts';
+      const words = `${command} --runs 1 --set duration=10s`.split(' ');
       fivenines([...words, '--vary', 'services.store.consensus=raft,mencius', '--records', '--out', out], {
         cwd: PROJECT,
       });
@@ -67,11 +61,9 @@ describe.skipIf(!hasPandas)(
     it('reads the records, and drives a run', () => {
       const page = readFileSync(join(PROJECT, 'docs/records.md'), 'utf8');
       const [reading, driving] = [...page.matchAll(/```python\n([^`]*)```/g)].map(([, text]) => text);
-      const cwd = temporaryFolder();
-      fivenines(['compare', '-', '--records', '--out', 'failovers'], {
-        cwd,
-        input: /```yaml\n([^`]*)```/.exec(page)?.[1],
-      });
+      const cwd = folderWith({ 'failovers.yaml': /```yaml\n([^`]*)```/.exec(page)?.[1] as string });
+      const fewRequests = ['--set', 'clients.users.arrivals.poisson=2/s'];
+      fivenines(['compare', 'failovers.yaml', ...fewRequests, '--records', '--out', 'failovers'], { cwd });
       expect(spawnSync(PYTHON, ['-c', reading], { cwd, encoding: 'utf8' }).stdout).toMatch(/consensus=raft +10\b/);
       expect(spawnSync(PYTHON, ['-c', driving], { cwd: PROJECT, encoding: 'utf8' }).stdout).toContain("'isOver': True");
     });

@@ -25,6 +25,9 @@ const TOOLS: Readonly<Record<string, string>> = {
   fivenines: 'dist/program/main.js',
 };
 
+/** The test looks at neither the page of a run nor its causes, and each further thread has to warm up. */
+const SMALL_RUN = ['--no-page', '--cause-budget', '0', '--jobs', '1'];
+
 /** A folder that is the project to whoever looks from within: the example may be changed there. */
 function copyOfProject(): string {
   const folder = temporaryFolder();
@@ -45,6 +48,7 @@ function type(command: string, cwd: string): Finished {
   const args = [...rest.matchAll(/'([^']*)'|(\S+)/g)]
     .map(([, quoted, plain]) => quoted ?? plain)
     .flatMap((word) => expanded(word, cwd));
+  if (tool === 'fivenines' && args[0] === 'run') args.push(...SMALL_RUN);
   const env = {
     ...process.env,
     ...Object.fromEntries(

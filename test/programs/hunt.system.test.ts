@@ -109,7 +109,10 @@ describe('the Raft example', () => {
 describe('fivenines hunt of a program', () => {
   it('shrinks a finding that replays, and makes the same runs on any threads, resumed or as a shard', () => {
     const cwd = folderWith({ 'one.yaml': oneNode('{file-store: {sync: false}}') });
-    const hunt = (...args: string[]) => fivenines(['hunt', 'one.yaml', ...FIXTURES, ...args], { cwd });
+    const options = { cwd, keepsPlugins: true };
+    // The resumed hunt has its own process, so it shares no thread with the runs that it is compared with.
+    const hunt = (...args: string[]) =>
+      fivenines(['hunt', 'one.yaml', ...FIXTURES, ...args], { ...options, fresh: args.includes('--resume') });
     const summary = ({ status, stdout }: { status: number | null; stdout: string }) => {
       const { fingerprint, runs, states, failures, findings } = JSON.parse(stdout);
       return { status, fingerprint, runs, states, failures, findings };
@@ -127,7 +130,7 @@ describe('fivenines hunt of a program', () => {
     const beside = (ending: string): string => readFileSync(join(cwd, file.replace('.yaml', ending)), 'utf8');
     expect(beside('.txt')).toMatch(/n1 \| started[\s\S]*calls n1: write[\s\S]*linearizability is violated/);
     expect(beside('.html')).toContain('<svg');
-    const replay = fivenines(['run', file, ...FIXTURES, '--json', '--trace', 'trace.jsonl'], { cwd });
+    const replay = fivenines(['run', file, ...FIXTURES, '--json', '--trace', 'trace.jsonl'], options);
     expect([replay.status, replay.stderr.includes('warning')]).toEqual([1, false]);
     expect(JSON.parse(replay.stdout).violations).toMatchObject([{ property, atSeconds }]);
     expect(readFileSync(join(cwd, 'trace.jsonl'), 'utf8')).toContain('"stream":"stdout","text":"started"');

@@ -9,13 +9,16 @@ import { fivenines, PROJECT, temporaryFolder } from '../cli/fivenines.ts';
 
 const COMMIT = 'examples/systems/two-phase-commit.yaml --plugin examples/systems/plugin.ts';
 const VIEW_LOG = 'store.yaml --plugin examples/your-own-protocol/view-log.js --protocol view-log';
+/** The faults and the cluster of the stored finding. */
+const LOST_FSYNC = '--beyond --faults crash,lost-fsync --voters 1';
 
 function copyOfStored() {
   const cwd = temporaryFolder();
   cpSync(join(import.meta.dirname, 'stored'), cwd, { recursive: true });
   const inProject = (word: string) => (word.startsWith('examples/') ? join(PROJECT, word) : word);
   return {
-    call: (words: string, causes = false) => fivenines(words.split(' ').map(inProject), { cwd, causes }),
+    call: (words: string, causes = false) =>
+      fivenines(words.split(' ').map(inProject), { cwd, causes, keepsPlugins: true }),
     read: (file: string) => readFileSync(join(cwd, file), 'utf8'),
   };
 }
@@ -25,8 +28,8 @@ it.each([
   ['0.2.0/compare/runs.jsonl', 'compare store.yaml', 0],
   ['0.2.0/hunt/hunt.jsonl', 'hunt store.yaml --runs 2', 0],
   ['0.3.0/estimate/samples.jsonl', 'run year.yaml --precision 1', 0],
-  ['0.5.0/remedies/remedies.jsonl', 'compare remedies.yaml', 0],
-  ['0.5.0/system/system-hunt.jsonl', `hunt ${COMMIT} --protocol broken-two-phase-commit`, 1],
+  ['0.5.0/remedies/remedies.jsonl', 'compare remedies.yaml --budget 2', 0],
+  ['0.5.0/system/system-hunt.jsonl', `hunt ${COMMIT} --protocol broken-two-phase-commit --shrink-time 0s`, 1],
   ['0.6.0/causes/causes.jsonl', 'run causes.yaml', 0],
 ])('--resume reads the journal %s, keeps its records and adds its own', (journal, command, code) => {
   const { call, read } = copyOfStored();
@@ -55,8 +58,8 @@ it('reads a shard.json of format 2, and merges after the command that it records
 
 it.each([
   ['a finding', 'run 0.2.0/hunt/commit-quorum-1.yaml --no-report', 'commit-quorum'],
-  ['a transcript', `explore ${VIEW_LOG} --replay 0.3.0/leader-completeness.transcript`, 'leader-completeness'],
   ['steps', `explore ${COMMIT} --protocol broken-two-phase-commit --replay 0.4.0/atomic.steps.json`, 'atomic'],
+  ['a transcript', `explore ${VIEW_LOG} --replay 0.3.0/leader-completeness.transcript`, 'leader-completeness'],
 ])('replays %s to the same violation', (_, command, property) => {
   const { status, stdout, stderr } = copyOfStored().call(command);
   expect([status, stdout], stderr).toEqual([1, expect.stringContaining(property)]);
@@ -72,9 +75,9 @@ function fieldsOf(value: unknown, path = ''): string[] {
 }
 
 it.each([
-  ['0.2.0/hunt/hunt.json', 'hunt store.yaml --beyond --runs 2000 --stop-after 1 --seed 2'],
-  ['0.4.0/system-hunt.json', `hunt ${COMMIT} --protocol broken-two-phase-commit`],
+  ['0.2.0/hunt/hunt.json', `hunt store.yaml ${LOST_FSYNC} --runs 2000 --stop-after 1 --seed 2 --shrink-time 0s`],
   ['0.8.0/explore.json', `explore ${VIEW_LOG} --timeouts 3 --writes 0 --crashes 0 --heartbeats 0`],
+  ['0.4.0/system-hunt.json', `hunt ${COMMIT} --protocol broken-two-phase-commit --shrink-time 0s`],
 ])('writes every field of %s, which only the scripts of users read', (file, command) => {
   const { call, read } = copyOfStored();
   const { stdout, stderr } = call(`${command} --json`);

@@ -16,7 +16,7 @@ const codesOf = (text: string): string[] => {
 
 describe('hostile files', () => {
   it('with thousands of mistakes are not read to the end', () => {
-    const faults = repeat(10_000, (index) => `  - {heal: nobody${index}, at: 1s}`);
+    const faults = repeat(2_000, (index) => `  - {heal: nobody${index}, at: 1s}`);
     const parsed = parseScenario({ name: 'x', text: `${HEAD}topology: {nodes: 3}\nfaults:\n${faults}\n`, sha256: '' });
     expect(parsed.ok ? 0 : parsed.problems.length).toBe(PROBLEMS_MAX);
   });

@@ -42,8 +42,8 @@ faults: [{crash: leader of db, at: 2s, for: 15s}]
 `;
   const [one, other] = [clean, inOtherSpelling(clean, () => false)].map((text) => {
     const cwd = folderWith({ 'x.yaml': text });
-    const outputs = ['run', 'compare'].map(
-      (command) => fivenines([command, 'x.yaml', '--no-page'], { cwd, causes: true }).stdout,
+    const outputs = ['run x.yaml', 'compare x.yaml --budget 3'].map(
+      (command) => fivenines(command.split(' '), { cwd, causes: true }).stdout,
     );
     return { outputs, summary: JSON.parse(readFileSync(join(cwd, 'reports/x/result.json'), 'utf8')).summary };
   });

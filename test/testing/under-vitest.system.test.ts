@@ -64,11 +64,11 @@ describe('hooks', () => {
 it('ends before its test', () => void exploreSystem(counter, { operations: 1 }));
 `;
 
-/** Some of these seeds have no crash. */
+/** Seeds 1, 2 and 5 have no crash, and seed 6 cannot make its property fail. */
 const SEEDS = `import { checkSystem } from 'fivenines/testing';
 import { counter } from './counter.js';
 export async function checkSeeds() {
-  for (let seed = 1; seed <= 30; seed++) await checkSystem(counter, { seed, runs: 1, maxOperations: 3 });
+  for (let seed = 1; seed <= ${breadth({ ci: 6, full: 30 })}; seed++) await checkSystem(counter, { seed, runs: 1, maxOperations: 3 });
 }`;
 const testsOfSeeds = (runner: string): string => `import { it } from '${runner}';
 import { checkSeeds } from './seeds.js';

@@ -18,14 +18,14 @@ const calls = [
   () => run('a.yaml', { jobs: 1, causeBudget: 0, set: { 'services.web.instances': 4 } }),
   () => run('year.yaml', { jobs: 1, causeBudget: 0, out: 'estimate', page: false }),
   () => compare('a.yaml', { jobs: 1, vary: { 'services.web.balancer': ['random', 'power-of-two'] } }),
-  () => compare('a.yaml', { jobs: 1 }),
+  () => compare('a.yaml', { jobs: 1, budget: 2 }),
 ];
 export const answers = (count) => Array.fromAsync(calls.slice(0, count), (call) => call());`;
 const COMMANDS = [
   'run a.yaml --cause-budget 0 --set services.web.instances=4',
   'run year.yaml --cause-budget 0',
   'compare a.yaml --vary services.web.balancer=random,power-of-two',
-  'compare a.yaml',
+  'compare a.yaml --budget 2',
 ];
 const CALLS_UNDER_VITEST = breadth({ ci: 1, full: COMMANDS.length });
 
@@ -77,7 +77,7 @@ it('returns the JSON of its commands under Node and vitest, and neither prints n
     { runs: { length: 3 } },
     { method: { name: 'incidents' } },
     { variants: { length: 2 } },
-    { remedies: { budget: 8 } },
+    { remedies: { budget: 2 } },
   ]);
   expect(withoutWallTimes(stdout)).toEqual(printed);
   expect(node('node_modules/vitest/vitest.mjs', 'run', 'calls.test.js', '--pool=threads')).toMatchObject({ status: 0 });
