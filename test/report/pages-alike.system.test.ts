@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasBrowser, launchBrowser } from '../browser.ts';
 import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
 
@@ -30,7 +30,7 @@ const PAGES = Object.keys(COMMANDS);
 
 describe.skipIf(!hasBrowser)('the pages', () => {
   let browser: Browser;
-  let page: Page;
+  const opened = new Map<string, Page>();
   let cwd: string;
   beforeAll(async () => {
     browser = await launchBrowser();
@@ -39,17 +39,20 @@ describe.skipIf(!hasBrowser)('the pages', () => {
       expect(fivenines([...command, '--out', name], { cwd, page: true, causes: true }).status).toBe(0);
   });
   afterAll(() => browser?.close());
-  afterEach(() => page.close());
 
-  async function visit(name: string): Promise<void> {
-    await page?.close();
-    page = await browser.newPage();
+  /** The tests of a page share its tab. */
+  async function visit(name: string): Promise<Page> {
+    const known = opened.get(name);
+    if (known !== undefined) return known;
+    const page = await browser.newPage();
+    opened.set(name, page);
     await page.goto(pathToFileURL(join(cwd, name, 'index.html')).href);
     if (name === 'lab') await page.locator('.choices button').first().click();
     await page.waitForSelector(name === 'lab' ? '[data-busy=false] figure' : 'html[data-ready]');
+    return page;
   }
 
-  async function download(format: string): Promise<Buffer> {
+  async function download(page: Page, format: string): Promise<Buffer> {
     const [file] = await Promise.all([
       page.waitForEvent('download'),
       page.locator('figure').getByRole('button', { name: format }).first().click(),
@@ -60,7 +63,7 @@ describe.skipIf(!hasBrowser)('the pages', () => {
   it('of a run and of comparisons have one width, one kind of fold and the same export links', async () => {
     const widths = new Set<number | undefined>();
     for (const name of ['run', 'comparison', 'changes']) {
-      await visit(name);
+      const page = await visit(name);
       widths.add((await page.locator('main').boundingBox())?.width);
       expect(await page.locator('.sections > details.section').count()).toBeGreaterThan(2);
       expect(await page.locator('figure .tools').first().locator('a, button').allTextContents()).toEqual([
@@ -73,40 +76,48 @@ describe.skipIf(!hasBrowser)('the pages', () => {
     expect(widths.size).toBe(1);
   });
 
-  it.each(PAGES)('%s: saves a picture with its title and a margin, also as PNG', async (name) => {
-    await visit(name);
-    const title = await page.locator('figure .plot').first().getAttribute('aria-label');
-    const svg = String(await download('SVG'));
-    const png = await download('PNG');
-    await page.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
-    expect(await page.locator('text').first().textContent()).toBe(title);
-    const { x, y, width, height } = await page.evaluate<Record<string, number>>(
-      `document.querySelector('svg svg').getBoundingClientRect().toJSON()`,
-    );
-    const size = [16, 20].map((offset) => png.readUInt32BE(offset) / 2);
-    expect(png.toString('latin1', 1, 4)).toBe('PNG');
-    expect(Math.min(x, y, size[0] - x - width, size[1] - y - height)).toBeGreaterThan(10);
-  });
+  describe.each(PAGES)('%s', (name) => {
+    // The animation of a lab takes CPU time as long as its tab is open.
+    afterAll(() => opened.get(name)?.close());
 
-  it.each(PAGES)('%s: has nothing that axe-core finds serious, with every fold open', async (name) => {
-    await visit(name);
-    await page.evaluate(`for (const fold of document.querySelectorAll('details')) fold.open = true`);
-    await page.evaluate(axe.source);
-    for (const [colorScheme, width] of [
-      ['light', 1280],
-      ['dark', 390],
-    ] as const) {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width, height: 900 });
-      await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
-      const { violations } = await page.evaluate<axe.AxeResults>(`axe.run({ resultTypes: ['violations'] })`);
-      const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-      expect
-        .soft(
-          serious.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target}`)),
-          colorScheme,
-        )
-        .toEqual([]);
-    }
+    it('saves a picture with its title and a margin, also as PNG', async () => {
+      const page = await visit(name);
+      const title = await page.locator('figure .plot').first().getAttribute('aria-label');
+      const svg = String(await download(page, 'SVG'));
+      const png = await download(page, 'PNG');
+      const picture = await browser.newPage();
+      await picture.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
+      expect(await picture.locator('text').first().textContent()).toBe(title);
+      const { x, y, width, height } = await picture.evaluate<Record<string, number>>(
+        `document.querySelector('svg svg').getBoundingClientRect().toJSON()`,
+      );
+      await picture.close();
+      const size = [16, 20].map((offset) => png.readUInt32BE(offset) / 2);
+      expect(png.toString('latin1', 1, 4)).toBe('PNG');
+      expect(Math.min(x, y, size[0] - x - width, size[1] - y - height)).toBeGreaterThan(10);
+    });
+
+    // This test changes its page, so it comes last.
+    it('has nothing that axe-core finds serious, with every fold open', async () => {
+      const page = await visit(name);
+      await page.evaluate(`for (const fold of document.querySelectorAll('details')) fold.open = true`);
+      await page.evaluate(axe.source);
+      for (const [colorScheme, width] of [
+        ['light', 1280],
+        ['dark', 390],
+      ] as const) {
+        await page.emulateMedia({ colorScheme });
+        await page.setViewportSize({ width, height: 900 });
+        await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+        const { violations } = await page.evaluate<axe.AxeResults>(`axe.run({ resultTypes: ['violations'] })`);
+        const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+        expect
+          .soft(
+            serious.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target}`)),
+            colorScheme,
+          )
+          .toEqual([]);
+      }
+    });
   });
 });
