@@ -20,6 +20,10 @@ describe('coarsen', () => {
     });
   });
 
+  it('keeps the end of a long span that contains a short one', () => {
+    expect(coarsen([span('down', 0, 10), span('down', 2, 3)], 1, 0.1).spans).toEqual([span('down', 0, 10)]);
+  });
+
   it('never joins short failures across a gap that can be seen, and counts what it drops', () => {
     const spans = Array.from({ length: 10 }, (_, i) => span('fail', i * 10, i * 10 + 1 + i));
     const coarse = coarsen(spans, 4, 0.5);

@@ -266,6 +266,22 @@ describe('the fast-forward', () => {
     expect(latency.sum / latency.count / (0.2 * (4 / 3))).toBeCloseTo(1, 0.7);
   });
 
+  it('does not count an expired message as processed', () => {
+    const queue = runQueue(
+      {
+        queue: 'retention: 1s',
+        worker: 'instances: 1, concurrency: 2, waitTime: {exponential: 1s}',
+        users: 'arrivals: {poisson: 1.2/s}',
+        duration: '10h',
+        rest: 'fastForward: always',
+      },
+      { sample: { requests: 1000 } },
+    );
+    expect(queue.extrapolated).toBeGreaterThan(0.7 * queue.enqueued);
+    expect(queue.expired).toBeGreaterThan(0.05 * queue.enqueued);
+    expect(queue.enqueued / queue.run.availability.counts.ok).toBeCloseTo(1, 1.5);
+  });
+
   it('is refused with poison messages', () => {
     expect(whyNoFastForward(compiled(textOf(system)))).toBeUndefined();
     expect(whyNoFastForward(compiled(textOf({ queue: 'poison: {share: 1%}' })))).toMatch(/poison/);
