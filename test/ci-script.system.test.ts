@@ -1,7 +1,7 @@
 /** `.ci/run` on a machine whose programs are shell scripts. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
@@ -16,8 +16,8 @@ const COMMANDS = { quick: 'test', system: 'run --silent test:system', site: 'run
 function runCi(programs: readonly string[], failing = 'none', seconds = 0) {
   const bin = join(temporaryFolder(), 'bin');
   mkdirSync(bin);
-  for (const tool of TOOLS)
-    symlinkSync(spawnSync('sh', ['-c', `command -v ${tool}`], { encoding: 'utf8' }).stdout.trim(), join(bin, tool));
+  const paths = spawnSync('bash', ['-c', `command -v ${TOOLS.join(' ')}`], { encoding: 'utf8' }).stdout;
+  for (const path of paths.trim().split('\n')) symlinkSync(path, join(bin, basename(path)));
   const write = (name: string, body: string) => writeFileSync(join(bin, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
   write(
     'npm',

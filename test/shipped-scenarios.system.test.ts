@@ -1,6 +1,8 @@
 /**
  * Every shipped scenario meets its own expectations, with its own faults and duration. CI makes the first run or a rough
  * estimate of each, and `npm run test:full` all runs. The docs test runs only shortened copies.
+ *
+ * @overBudget It runs every shipped scenario at its full duration.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

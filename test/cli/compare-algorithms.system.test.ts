@@ -1,8 +1,4 @@
-/**
- * One-function files on the command line: alone with `--plugin`, and a folder of them with `compare --algorithms`.
- *
- * @overBudget Each call loads students' code, and so needs a new process.
- */
+/** One-function files on the command line: alone with `--plugin`, and a folder of them with `compare --algorithms`. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';

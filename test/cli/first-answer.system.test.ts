@@ -1,4 +1,8 @@
-/** What a slow scenario prints before its result, and what it reports if it is stopped. */
+/**
+ * What a slow scenario prints before its result, and what it reports if it is stopped.
+ *
+ * @overBudget Its commands work until they are interrupted, so a faster machine simulates more events.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

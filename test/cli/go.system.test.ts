@@ -1,4 +1,8 @@
-/** `fivenines go test`, and the commands of its guide. */
+/**
+ * `fivenines go test`, and the commands of its guide.
+ *
+ * @overBudget Every call starts the Go toolchain several times, and a process for each run.
+ */
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

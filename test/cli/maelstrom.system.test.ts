@@ -1,3 +1,4 @@
+/** @overBudget Each call runs a program, and so needs a new process. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

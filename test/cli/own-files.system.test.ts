@@ -1,8 +1,4 @@
-/**
- * A command changes only the files that fivenines wrote.
- *
- * @overBudget Each plug-in needs a new process, and so does each call of `maelstrom`.
- */
+/** A command changes only the files that fivenines wrote. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';

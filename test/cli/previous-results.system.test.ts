@@ -1,8 +1,4 @@
-/**
- * A command without a result of its own leaves no earlier one that looks current, and loses none.
- *
- * @overBudget It kills commands, and each plug-in needs a new process.
- */
+/** A command without a result of its own leaves no earlier one that looks current, and loses none. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,8 +1,4 @@
-/**
- * The system of a plug-in on the command line.
- *
- * @overBudget Each plug-in needs a new process.
- */
+/** The system of a plug-in on the command line. */
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -3,6 +3,8 @@
  * after a healed fault. `tables/` has the settings, in one file for each folder of `src/algorithms/` with a registry.
  *
  * `SHOW_VALUES=1` prints what was measured.
+ *
+ * @overBudget Every registered algorithm runs in several settings.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -1,8 +1,4 @@
-/**
- * The short version of `npm run validate:combinations`.
- *
- * @overBudget Several conditions run their scenario dozens of times.
- */
+/** The short version of `npm run validate:combinations`. */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,8 @@
 /**
  * The CPU as a queueing station against closed forms, beyond what `references.system.test.ts` holds: also the utilization and the
  * queue that the machine reports. A million jobs after 10 % warm-up, fixed seeds; ±2 % at ρ ≤ .8, ±5 % at .9.
+ *
+ * @overBudget Its tolerances need a million jobs for each closed form.
  */
 import { describe, expect, it } from 'vitest';
 import { coreQueue } from '../../../bench/validation/core-queue.ts';

@@ -1,4 +1,8 @@
-/** Go programs. The tests are in one file, so that the standard library is compiled once. */
+/**
+ * Go programs. The tests are in one file, so that the standard library is compiled once.
+ *
+ * @overBudget Each program is built by the Go toolchain.
+ */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

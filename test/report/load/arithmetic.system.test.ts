@@ -1,4 +1,8 @@
-/** The busiest server, its resource and its period, against arithmetic. */
+/**
+ * The busiest server, its resource and its period, against arithmetic.
+ *
+ * @overBudget Its cases need runs of up to 30 days.
+ */
 import { describe, expect, it } from 'vitest';
 import { serviceLoads } from '../../../src/report/load/service-loads.ts';
 import { loadsOf, resultOf, users } from './results.ts';

@@ -1,4 +1,8 @@
-/** Busy years whose limits, autoscalers and balancers must make the estimate neither wrong nor slow. */
+/**
+ * Busy years whose limits, autoscalers and balancers must make the estimate neither wrong nor slow.
+ *
+ * @overBudget Each case estimates a whole year of a busy system.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { requestRate } from '../../../../src/scenario/offered-load.ts';
