@@ -6,7 +6,7 @@ import { scenarioOf } from '../run-text.ts';
 const scenario = scenarioOf(`duration: 1h
 services: {web: {kind: pool, instances: 3, serviceTime: 1ms}}
 clients: {users: {target: web, arrivals: {constant: 1/s}}}
-faults: [{crash: each node of web, mtbf: 5min, repair: 1s}]`);
+faults: [{crash: each node of web, mtbf: {exponential: 5min}, repair: 1s}]`);
 
 function intervalWith(outcome: 'failed' | 'unknown') {
   const runs = [20, 22, 19, 21].map((lost, i) => ({
